@@ -18,6 +18,7 @@ final class BundleWriter implements AutoCloseable {
     private final String topic;
     private final Supplier<String> name;
     private @Nullable Producer<byte[], byte[]> producer;
+    private TransactionTime time = TransactionTime.FIRST;
 
     BundleWriter(Clients clients, String topic, Supplier<String> name) {
         this.clients = clients;
@@ -29,9 +30,8 @@ final class BundleWriter implements AutoCloseable {
     Producer<byte[], byte[]> begin() {
         Producer<byte[], byte[]> present = producer;
         if (present == null) {
-            present = clients.transactional(name.get(), TRANSACTION_TIMEOUT);
+            present = clients.transactional(name.get(), TRANSACTION_TIMEOUT, time);
             producer = present;
-            present.initTransactions();
         }
         return present;
     }
@@ -42,8 +42,9 @@ final class BundleWriter implements AutoCloseable {
      * @param epochKey the key of an epoch record to write first; null for none
      */
     void write(int partition, byte @Nullable [] epochKey, byte[] key, Iterator<byte[]> messages) {
+        Producer<byte[], byte[]> writer = begin();
+        long start = System.nanoTime();
         try {
-            Producer<byte[], byte[]> writer = begin();
             writer.beginTransaction();
             if (epochKey != null) {
                 var unused = writer.send(new ProducerRecord<>(topic, partition, epochKey, new byte[0]));
@@ -51,8 +52,14 @@ final class BundleWriter implements AutoCloseable {
             Bundle.write(writer, topic, partition, key, messages);
             writer.commitTransaction();
         } catch (RuntimeException failure) {
+            time = time.afterFailure(System.nanoTime() - start);
             close();
             throw failure;
+        }
+        /* Otherwise a process that is killed weeks later would block the readers for the longer time. */
+        if (!time.equals(TransactionTime.FIRST)) {
+            time = TransactionTime.FIRST;
+            close();
         }
     }
 

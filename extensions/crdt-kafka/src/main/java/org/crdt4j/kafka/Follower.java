@@ -126,7 +126,7 @@ final class Follower implements Runnable {
     }
 
     private void follow(ConsumerRecords<byte[], byte[]> records) {
-        Map<TopicPartition, OffsetAndMetadata> next = records.nextOffsets(); // also past aborted transactions
+        Map<TopicPartition, OffsetAndMetadata> next = Clients.nextOffsets(records); // also past aborted transactions
         boolean isTaken = false;
         try {
             next.forEach((log, target) -> {
@@ -168,8 +168,8 @@ final class Follower implements Runnable {
     /* Retention has deleted unread records, or the log was truncated. Local changes are still in the replica. */
     private void recoverPosition(TopicPartition log, OffsetOutOfRangeException outside) {
         Shard shard = Objects.requireNonNull(followed.get(log));
+        long target = LogReader.truncationOffset(consumer, log, outside); // before the log grows further
         Marker marker = clients.reading(reader -> new LogReader(reader, layout, shard.partition).load(shard.inbox));
-        long target = LogReader.truncationOffset(consumer, log, outside);
         if (target < 0) {
             shard.inbox.begin(marker);
             reloaded.incrementAndGet();

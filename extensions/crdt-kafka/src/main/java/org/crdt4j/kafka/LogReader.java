@@ -95,11 +95,10 @@ final class LogReader {
                 consumer.resume(List.of(each));
                 Optional<Integer> known = leaderEpoch < 0 ? Optional.empty() : Optional.of(leaderEpoch);
                 consumer.seek(each, new OffsetAndMetadata(offset, known, ""));
-            } else {
+            } else if (isNew || !consumer.paused().contains(each)) {
                 consumer.pause(List.of(each));
-                if (isNew) {
-                    consumer.seek(each, 0);
-                }
+                consumer.seek(
+                        each, 0); // the client would check its old position for truncation even while it is paused
             }
         }
     }
@@ -349,7 +348,7 @@ final class LogReader {
                         CarrierGate.run(() -> inbox.take(record));
                         step.run();
                     }
-                    OffsetAndMetadata next = records.nextOffsets().get(changes);
+                    OffsetAndMetadata next = Clients.nextOffsets(records).get(changes);
                     if (next != null) {
                         inbox.advanceTo(next);
                     } else if (inbox.position() >= until && inbox.position() >= highWatermark.getAsLong()) {
@@ -417,8 +416,10 @@ final class LogReader {
                 return divergent.offset();
             }
         }
-        long end = end(consumer, log);
+        /* The end cannot tell the two apart, since a truncated log may have grown again. */
+        long first =
+                Objects.requireNonNull(consumer.beginningOffsets(List.of(log)).get(log));
         Long asked = outside.offsetOutOfRangePartitions().get(log);
-        return asked != null && asked > end ? end : -1;
+        return asked == null || asked < first ? -1 : Math.min(asked, end(consumer, log));
     }
 }

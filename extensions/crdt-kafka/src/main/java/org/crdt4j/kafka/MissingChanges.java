@@ -90,7 +90,8 @@ final class MissingChanges {
         Set<Integer> skipped = new TreeSet<>();
         for (int partition = 0; partition < layout.shards(); partition++) {
             if (isRefused(partition)) {
-                Producer<byte[], byte[]> writer = new StateProducers(clients, layout).create(partition);
+                Producer<byte[], byte[]> writer =
+                        new StateProducers(clients, layout).create(partition, TransactionTime.LONGEST);
                 try {
                     skipIn(partition, writer);
                 } finally {
@@ -173,13 +174,14 @@ final class MissingChanges {
                 applied.next(),
                 applied.leaderEpoch(),
                 applied.epochIds(),
-                states.first().get().offset(),
+                Clients.offsetOf(states.first().get()),
                 states.bytes(),
                 0,
                 copy.replica.version(),
                 new Stamp(layout.topicIds(), copy.partition),
                 false);
-        long offset = writer.send(marker.toRecord(layout, copy.partition)).get().offset();
+        long offset = Clients.offsetOf(
+                writer.send(marker.toRecord(layout, copy.partition)).get());
         writer.commitTransaction();
         StateWriter.awaitVisible(clients, layout, copy.partition, offset);
     }

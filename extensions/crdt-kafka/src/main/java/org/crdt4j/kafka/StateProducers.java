@@ -30,6 +30,7 @@ final class StateProducers implements AutoCloseable {
             Math.min(KafkaObjectsBuilder.DEFAULT_SHARDS, Runtime.getRuntime().maxMemory() / HEAP_FOR_A_PRODUCER);
     private final Map<Integer, Kept> kept = new ConcurrentHashMap<>();
     private final Map<Integer, Long> usedAt = new ConcurrentHashMap<>();
+    private final Map<Integer, TransactionTime> afterFailures = new ConcurrentHashMap<>();
     private volatile boolean closed;
     final AtomicLong created = new AtomicLong();
 
@@ -40,16 +41,21 @@ final class StateProducers implements AutoCloseable {
 
     /** Returns a new producer, which has fenced all others of a shard. */
     Producer<byte[], byte[]> create(int partition) {
-        Producer<byte[], byte[]> producer =
-                clients.transactional(layout.states() + "." + partition, TRANSACTION_TIMEOUT);
+        return create(partition, timeOf(partition));
+    }
+
+    Producer<byte[], byte[]> create(int partition, TransactionTime time) {
         created.incrementAndGet();
-        try {
-            producer.initTransactions();
-            return producer;
-        } catch (RuntimeException failure) {
-            Clients.close(producer, Duration.ZERO);
-            throw failure;
-        }
+        return clients.transactional(layout.states() + "." + partition, TRANSACTION_TIMEOUT, time);
+    }
+
+    private TransactionTime timeOf(int partition) {
+        return afterFailures.getOrDefault(partition, TransactionTime.FIRST);
+    }
+
+    /** Notes that a transaction has failed, so that the next one of its shard gets more time if it needs that. */
+    void noteFailure(int partition, long spentNanos) {
+        afterFailures.put(partition, timeOf(partition).afterFailure(spentNanos));
     }
 
     /** Takes the kept producer of a shard, if there is one. It cannot commit if another writer has begun since. */
@@ -61,6 +67,7 @@ final class StateProducers implements AutoCloseable {
 
     /** Keeps or closes a producer that has no open transaction. */
     void giveBack(int partition, Producer<byte[], byte[]> producer) {
+        afterFailures.remove(partition);
         long now = System.nanoTime();
         Long before = usedAt.put(partition, now);
         long until = now + (before != null && now - before < REPEATED_NANOS ? REPEATED_NANOS : FIRST_NANOS);

@@ -101,10 +101,12 @@ final class StateWriter {
 
     private Marker writeAndGiveBack(Shard shard, Producer<byte[], byte[]> writer)
             throws InterruptedException, ExecutionException, TimeoutException {
+        long start = System.nanoTime();
         Marker marker;
         try {
             marker = write(shard, writer);
         } catch (Throwable failure) {
+            producers.noteFailure(shard.partition, System.nanoTime() - start);
             Clients.close(writer, Duration.ofMillis(Clients.ATTEMPT_MILLIS));
             throw failure;
         }
@@ -147,7 +149,7 @@ final class StateWriter {
         }
         shard.outbox().confirmation().get(layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
         beforeCommit.run();
-        long first = states.first().get().offset();
+        long first = Clients.offsetOf(states.first().get());
         Marker marker = new Marker(
                 layout.shards(),
                 applied.next(),
@@ -162,7 +164,7 @@ final class StateWriter {
         var record = marker.toRecord(layout, shard.partition);
         shard.inbox.names.addTo(
                 record.headers(), ReplicaHost.of(replica).housekeeping().ownersOfRights());
-        long offset = writer.send(record).get().offset();
+        long offset = Clients.offsetOf(writer.send(record).get());
         writer.commitTransaction();
         awaitVisible(clients, layout, shard.partition, offset);
         written.incrementAndGet();

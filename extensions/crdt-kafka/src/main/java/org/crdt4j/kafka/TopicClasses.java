@@ -104,9 +104,9 @@ final class TopicClasses {
     }
 
     private void replace(UnaryOperator<ClassLayouts> change) {
-        Producer<byte[], byte[]> writer = clients.transactional(layout.states() + "." + PARTITION, TRANSACTION_TIMEOUT);
+        Producer<byte[], byte[]> writer =
+                clients.transactional(layout.states() + "." + PARTITION, TRANSACTION_TIMEOUT, TransactionTime.FIRST);
         try {
-            writer.initTransactions();
             ClassLayouts changed = change.apply(read());
             writer.beginTransaction();
             var unused = writer.send(recordOf(changed));

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -24,6 +25,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -32,6 +34,7 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -46,6 +49,7 @@ final class Topics {
     private static final String FOREVER = "-1";
     private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final String UNCLEAN = "unclean.leader.election.enable";
+    private static final String TRANSACTION_REPLICAS = "transaction.state.log.replication.factor";
     private static final int LEAST_RIGHTS_MILLIS = 2_000;
     private static final int RIGHTS_CHECKS_IN_PATIENCE = 15;
 
@@ -87,7 +91,9 @@ final class Topics {
             if (!missing.isEmpty()) {
                 create(missing);
             }
-            Map<String, TopicDescription> topics = awaitAll(names);
+            Map<String, TopicDescription> topics = onceKnown(
+                    () -> admin.describeTopics(names, new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                            .allTopicNames());
             topics.values().forEach(this::checkPartitions);
             topics.values().forEach(topic -> Rights.check(layout, topic));
             Optional<Duration> retention = checkSettings(topics);
@@ -151,7 +157,33 @@ final class Topics {
         } catch (ExecutionException | TimeoutException failure) {
             if (failure.getCause() instanceof AuthorizationException refusal) {
                 throw Rights.lacking(layout, "the transactional id " + id, refusal);
+            } else if (failure.getCause() instanceof RetriableException) {
+                warnOfTooFewBrokers();
             }
+        }
+    }
+
+    /* Such brokers are not refused, since small changes work without transactions. */
+    private void warnOfTooFewBrokers() throws InterruptedException {
+        try {
+            for (Node any :
+                    get(admin.describeCluster().nodes()).stream().limit(1).toList()) {
+                ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, any.idString());
+                Config settings = Objects.requireNonNull(
+                        get(admin.describeConfigs(List.of(broker)).all()).get(broker));
+                int needed = Integer.parseInt(value(settings, TRANSACTION_REPLICAS, "1"));
+                int brokers = brokers();
+                if (needed > brokers) {
+                    LOGGER.log(
+                            Level.WARNING,
+                            "'" + layout.name()
+                                    + "' cannot write snapshots or large changes, because the brokers cannot"
+                                    + " serve transactions with " + TRANSACTION_REPLICAS + "=" + needed
+                                    + ". Set that and transaction.state.log.min.isr to at most " + brokers
+                                    + ", or add brokers");
+                }
+            }
+        } catch (ExecutionException | TimeoutException hidden) { // the first transaction names the settings too
         }
     }
 
@@ -214,12 +246,11 @@ final class Topics {
     }
 
     /* a broker may not know a new topic at once */
-    private Map<String, TopicDescription> awaitAll(List<String> names)
+    private <T> T onceKnown(Supplier<KafkaFuture<T>> request)
             throws ExecutionException, InterruptedException, TimeoutException {
         while (true) {
             try {
-                return get(admin.describeTopics(names, new DescribeTopicsOptions().includeAuthorizedOperations(true))
-                        .allTopicNames());
+                return get(request.get());
             } catch (ExecutionException failure) {
                 if (!(failure.getCause() instanceof UnknownTopicOrPartitionException) || System.nanoTime() > end) {
                     throw failure;
@@ -245,7 +276,7 @@ final class Topics {
 
     private Optional<Duration> checkSettings(Map<String, TopicDescription> topics)
             throws ExecutionException, InterruptedException, TimeoutException {
-        Map<ConfigResource, Config> all = get(admin.describeConfigs(topics.keySet().stream()
+        Map<ConfigResource, Config> all = onceKnown(() -> admin.describeConfigs(topics.keySet().stream()
                         .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
                         .toList())
                 .all());

@@ -246,8 +246,8 @@ final class BrokerRestartTest {
         @Override
         public void afterwards() throws Exception {
             try (a;
-                    Producer<byte[], byte[]> producer = a.engine().clients.transactional(name, Duration.ofMinutes(2))) {
-                producer.initTransactions();
+                    Producer<byte[], byte[]> producer =
+                            a.engine().clients.transactional(name, Duration.ofMinutes(2), TransactionTime.FIRST)) {
                 producer.beginTransaction();
                 long aborted = producer.send(new ProducerRecord<>(name + ".changes", 0, null, new byte[1]))
                         .get()
