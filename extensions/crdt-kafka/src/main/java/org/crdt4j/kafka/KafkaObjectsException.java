@@ -16,7 +16,7 @@ public final class KafkaObjectsException extends RuntimeException {
         /** A topic lacks partitions or has settings with which data would be lost, or this process lacks a right. */
         WRONG_TOPIC,
 
-        /** Changes were deleted from the topic before any states covered them, or a copy of the topics is incomplete. */
+        /** Changes were deleted from the topic before any states covered them, a copy of the topics is incomplete, or a reader lacks records. */
         DATA_MISSING,
 
         /** Another process has opened a shard under the name of this instance; changes that were not confirmed by then are lost. */
@@ -25,7 +25,7 @@ public final class KafkaObjectsException extends RuntimeException {
         /** The open shards are at the limit of their number or size, and none can be closed. */
         TOO_MANY_SHARDS,
 
-        /** The objects were closed. */
+        /** The objects or the reader were closed. */
         CLOSED
     }
 

@@ -323,7 +323,7 @@ final class Topics {
     }
 
     /* a managed service may hide a setting */
-    private static String value(Config settings, String name, String otherwise) {
+    static String value(Config settings, String name, String otherwise) {
         ConfigEntry entry = settings.get(name);
         return entry == null || entry.value() == null ? otherwise : entry.value();
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Objects over shards on Apache Kafka, for more data than fits into one process. Start with {@link org.crdt4j.kafka.KafkaObjects}. The page
- * docs/extensions/kafka.md has the settings and the operations.
+ * Objects over shards on Apache Kafka, for more data than fits into one process. Start with {@link org.crdt4j.kafka.KafkaObjects}. A
+ * {@link org.crdt4j.kafka.TopicReader} counts the records of your own topics. The page docs/extensions/kafka.md has the settings and the operations.
  */
 @NullMarked
 package org.crdt4j.kafka;

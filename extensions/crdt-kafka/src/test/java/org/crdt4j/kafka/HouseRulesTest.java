@@ -49,6 +49,7 @@ final class HouseRulesTest {
             "codec.ClassLayouts",
             "codec.Codec.reportingClasses",
             "platform",
+            "replica.ReplicatedOperations.acceptRange",
             "replica.RoutedObjects");
 
     @ArchTest

@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.crdt4j.op.SourcePartition;
+import org.crdt4j.replica.ReplicatedOperations;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the consumer of a {@link TopicReader} at the object's position in one partition, and counts what it fetches there. Not thread-safe. */
+final class CountedPartition<T, O> {
+
+    /* An offset counts nothing if the consumer has read across it without a record. So the consumer must never be ahead of the object: after any
+     * failure between a fetch and its update, it goes back. */
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long COMMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /* The other partitions are not read during a request, so one that has not helped is repeated only after this time. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** The object's position is not between the first offset and the end of the partition. */
+    private record Outside(long position, long first, long end, long since) {}
+
+    final TopicPartition log;
+    private final Consumer<byte[], byte[]> consumer;
+    private final GroupOffsets offsets;
+    private final ReplicatedOperations<T, O, ?> object;
+    private final SourcePartition source;
+    private final LongSupplier ticker;
+
+    private boolean isReading;
+    private long start;
+
+    /* The object had all offsets before this one, and the next fetch begins here. */
+    private long next;
+    private boolean needsSeek;
+    private long shown = -1;
+    private long showAt;
+    private long retryAt;
+    private @Nullable Outside outside;
+    private boolean hasWarnedOfBrokers;
+
+    CountedPartition(
+            Consumer<byte[], byte[]> consumer,
+            GroupOffsets offsets,
+            TopicPartition log,
+            ReplicatedOperations<T, O, ?> object,
+            LongSupplier ticker) {
+        this.consumer = consumer;
+        this.offsets = offsets;
+        this.log = log;
+        this.object = object;
+        this.ticker = ticker;
+        source = new SourcePartition(log.topic(), log.partition());
+        retryAt = ticker.getAsLong();
+        showAt = retryAt;
+    }
+
+    /** Stops reading until the position has been checked against the partition again. */
+    void pause() {
+        isReading = false;
+        consumer.pause(List.of(log));
+        consumer.seek(log, 0); // the client would check its old position for truncation even while it is paused
+    }
+
+    void beforeFetch() {
+        if (isReading && needsSeek) {
+            consumer.seek(log, next);
+        }
+        needsSeek = true;
+    }
+
+    /**
+     * Counts the fetched records, or tries to begin reading.
+     *
+     * @param end where the fetch has ended; null if it has not moved in this partition
+     */
+    void afterFetch(
+            List<ConsumerRecord<byte[], byte[]>> records,
+            @Nullable OffsetAndMetadata end,
+            Function<ConsumerRecord<byte[], byte[]>, @Nullable Function<? super T, ? extends O>> changeOf) {
+        long position = object.position(source);
+        if (isReading && position < next) { // a shard or a space has lost unconfirmed changes
+            pause();
+        }
+        if (!isReading) {
+            beginIfDue(position);
+            return;
+        }
+        long fetched = end == null ? next : end.offset();
+        next = position; // another replica may have counted further
+        if (position < fetched) {
+            count(records, fetched, changeOf);
+        }
+        needsSeek = next != fetched;
+        if (ticker.getAsLong() - showAt >= 0) {
+            showProgress();
+        }
+    }
+
+    private void count(
+            List<ConsumerRecord<byte[], byte[]>> records,
+            long end,
+            Function<ConsumerRecord<byte[], byte[]>, @Nullable Function<? super T, ? extends O>> changeOf) {
+        Map<Long, Function<? super T, ? extends O>> changes = new LinkedHashMap<>(2 * records.size());
+        long decided = next;
+        try {
+            for (ConsumerRecord<byte[], byte[]> record : records) {
+                if (record.offset() >= next) {
+                    decided = record.offset();
+                    Function<? super T, ? extends O> change = changeOf.apply(record);
+                    if (change != null) {
+                        changes.put(decided, change);
+                    }
+                }
+            }
+            decided = end; // or the deletion of a last marker would look like a loss
+        } finally {
+            if (object.acceptRange(source, next, decided, changes)) {
+                next = decided;
+            }
+        }
+    }
+
+    /** Commits the position, so that the tools of Kafka show the lag. */
+    void showProgress() {
+        if (isReading && shown != next) {
+            shown = next;
+            showAt = ticker.getAsLong() + COMMIT_NANOS;
+            offsets.show(log, start, next, () -> shown = -1);
+        }
+    }
+
+    private void beginIfDue(long position) {
+        if (outside != null && outside.position != position) {
+            outside = null;
+            retryAt = ticker.getAsLong();
+        }
+        if (ticker.getAsLong() - retryAt >= 0) {
+            try {
+                begin();
+            } catch (CommitFailedException | RebalanceInProgressException moving) { // the next poll tells who owns it
+            } catch (RetriableException failure) {
+                retryAt = ticker.getAsLong() + RETRY_NANOS;
+                if (!hasWarnedOfBrokers) {
+                    hasWarnedOfBrokers = true;
+                    LOGGER.log(
+                            Level.WARNING,
+                            "'" + object.name() + "' waits for the offsets of " + source
+                                    + ": check that the brokers run (" + failure + ")");
+                }
+            }
+        }
+        if (outside != null && ticker.getAsLong() - outside.since > PATIENCE_NANOS) {
+            throw new KafkaObjectsException(Reason.DATA_MISSING, problem(outside) + ". " + remedy(outside));
+        }
+    }
+
+    private void begin() {
+        /* The order matters: whoever has counted a record that is deleted by now has stored a start before. */
+        long first = Objects.requireNonNull(
+                consumer.beginningOffsets(List.of(log), GroupOffsets.REQUEST).get(log));
+        start = offsets.agreeOnStart(log, first, object.position(source));
+        if (object.position(source) == 0) {
+            object.skip(source, 0, start);
+        }
+        long position = object.position(source);
+        long end = Objects.requireNonNull(
+                consumer.endOffsets(List.of(log), GroupOffsets.REQUEST).get(log));
+        if (first <= position && position <= end) {
+            consumer.resume(List.of(log));
+            next = position;
+            needsSeek = true;
+            isReading = true;
+            outside = null;
+            return;
+        }
+        Outside before = outside;
+        outside = new Outside(position, first, end, before == null ? ticker.getAsLong() : before.since);
+        retryAt = ticker.getAsLong() + RETRY_NANOS;
+        if (before == null) {
+            LOGGER.log(
+                    Level.WARNING,
+                    problem(outside)
+                            + ". The reader waits 30 s for other replicas, and then throws an exception with the remedy");
+        }
+    }
+
+    private String problem(Outside found) {
+        return "'" + object.name() + "' cannot count " + source + " from offset " + found.position + " on: "
+                + (found.position > found.end
+                        ? "the partition ends at " + found.end
+                        : "Kafka has deleted the records before " + found.first);
+    }
+
+    private String remedy(Outside found) {
+        if (found.position > found.end) {
+            return "If the topic was created again, count it in a new object with a new group.id";
+        }
+        return "To give them up, stop all readers, wait until all replicas have that position, and call skip(new SourcePartition(\""
+                + log.topic() + "\", " + log.partition() + "), " + found.position + ", " + found.first
+                + ") of the object at one replica. To count only the remaining records, use a new object and a new group.id";
+    }
+}

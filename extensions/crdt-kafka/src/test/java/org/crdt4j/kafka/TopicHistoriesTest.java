@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.stream.LongStream;
+import org.crdt4j.house.Scale;
+import org.crdt4j.kafka.SimulatedTopic.Fault;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Readers are exact in random {@link TopicHistory histories}. */
+@Tag("slow")
+final class TopicHistoriesTest {
+
+    private static void play(long[] seeds, boolean inSpaces, Fault fault) {
+        for (long seed : seeds) {
+            try (TopicHistory history = new TopicHistory(seed, inSpaces, fault)) {
+                history.play();
+            } catch (AssertionError | RuntimeException failure) {
+                throw new AssertionError("seed " + seed + ": " + failure, failure);
+            }
+        }
+    }
+
+    @Test
+    void replicas_countEachRecordOnce() {
+        play(Scale.seeds(100), false, Fault.NONE);
+    }
+
+    @Test
+    void spaces_countEachRecordOnce() {
+        play(Scale.seeds(20), true, Fault.NONE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void plantedFault_givesWrongTotals(Fault fault) {
+        AssertionError caught = assertThrows(
+                AssertionError.class, () -> play(LongStream.range(0, 30).toArray(), false, fault));
+        assertTrue(caught.getMessage().contains("the totals of"), caught.getMessage());
+    }
+}
