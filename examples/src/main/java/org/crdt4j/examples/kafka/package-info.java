@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Measures crdt-kafka on a real broker, beside Kafka's plain clients: {@code crdt demo kafka --measure speed} and {@code --measure size}. */
+/** Measures crdt-kafka on a real broker, beside Kafka's plain clients: {@code crdt demo kafka --measure speed}, {@code size} and {@code counting}. */
 @NullMarked
 package org.crdt4j.examples.kafka;
 

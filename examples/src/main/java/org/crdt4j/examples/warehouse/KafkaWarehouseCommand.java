@@ -30,7 +30,7 @@ public final class KafkaWarehouseCommand {
 
     /** How {@link #demo} is called. */
     public static final String USAGE =
-            "demo kafka [--out DIR] [--bootstrap HOST:PORT], or demo kafka --measure speed|size";
+            "demo kafka [--out DIR] [--bootstrap HOST:PORT], or demo kafka --measure speed|size|counting";
 
     private static final Pattern ADDRESSES = Pattern.compile("\\S+:[0-9]{1,5}");
     private static final int TIMEOUT_MILLIS = 10_000;
@@ -38,7 +38,7 @@ public final class KafkaWarehouseCommand {
     private KafkaWarehouseCommand() {}
 
     /**
-     * Runs {@code crdt demo kafka [--out DIR] [--bootstrap HOST:PORT]}, or measures with {@code --measure speed} or {@code --measure size}.
+     * Runs {@code crdt demo kafka [--out DIR] [--bootstrap HOST:PORT]}, or measures with {@code --measure speed}, {@code size} or {@code counting}.
      *
      * @param arguments what came after the command
      * @param out takes the report
@@ -81,7 +81,8 @@ public final class KafkaWarehouseCommand {
         switch (options.get("--measure")) {
             case "speed" -> KafkaFigures.speed(out);
             case "size" -> KafkaFigures.size(out);
-            default -> throw new UsageException("--measure takes speed or size");
+            case "counting" -> KafkaFigures.counting(out);
+            default -> throw new UsageException("--measure takes speed, size or counting");
         }
         return Job.DONE;
     }

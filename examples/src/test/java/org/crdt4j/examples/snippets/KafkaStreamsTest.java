@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -44,11 +47,17 @@ final class KafkaStreamsTest {
                 "dsl.store.suppliers.class",
                 "org.apache.kafka.streams.state.BuiltInDslStoreSuppliers$InMemoryDslStoreSuppliers");
         try (TopologyTestDriver driver = new TopologyTestDriver(streams.build(), settings)) {
-            PnCounter till = counter(1);
-            PnCounter.Tallies first = till.increment(2);
-            PnCounter.Tallies second = till.increment(3);
+            // snippet: kafka-streams-records
+            Map<String, PnCounter> till = new HashMap<>(); // one counter for each key, in each producer
+            BiFunction<String, Long, PnCounter.Tallies> sell = (article, amount) ->
+                    till.computeIfAbsent(article, any -> new PnCounter()).increment(amount);
+            PnCounter.Tallies first = sell.apply("tea", 2L); // the value of a record with the key "tea"
+            // end
+            PnCounter.Tallies milk = sell.apply("milk", 3L);
+            PnCounter.Tallies second = sell.apply("tea", 3L);
             var sales = driver.createInputTopic("sales", Serdes.String().serializer(), counts.serializer());
             List.of(second, first, counter(2).increment(10), second).forEach(delta -> sales.pipeInput("tea", delta));
+            sales.pipeInput("milk", milk);
 
             PnCounter total = counter(3);
             total.join(driver.createOutputTopic("totals", Serdes.String().deserializer(), counts.deserializer())

@@ -11,6 +11,12 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.crdt4j.examples.broker.LocalBroker;
 import org.crdt4j.kafka.KafkaObjects;
 import org.crdt4j.kafka.ShardToken;
@@ -27,9 +33,30 @@ final class KafkaTest {
     void objects() throws Throwable {
         try (LocalBroker broker = new LocalBroker()) {
             assertEquals(List.of("[milk]"), Printed.by(() -> SharedCart.main(new String[] {broker.address()})));
+            sell(broker.properties());
+            for (int start = 0; start < 2; start++) {
+                assertEquals(List.of("{tea=3}"), Printed.by(() -> CountSales.main(new String[] {broker.address()})));
+            }
             listen(broker.properties());
             use(broker.properties());
             editYjsDocument(broker.properties());
+        }
+    }
+
+    private static void sell(Properties kafka) throws Exception {
+        kafka.put("transactional.id", "till");
+        try (Admin admin = Admin.create(kafka);
+                Producer<String, String> till =
+                        new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer())) {
+            admin.createTopics(List.of(new NewTopic("sales", 1, (short) 1)))
+                    .all()
+                    .get();
+            till.initTransactions();
+            for (String value : List.of("tea 2", "closed", "tea 1")) {
+                till.beginTransaction();
+                till.send(new ProducerRecord<>("sales", value)).get();
+                till.commitTransaction();
+            }
         }
     }
 
