@@ -8,6 +8,7 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Groups keys into runs: each key of a run has one dot, and the dots are consecutive dots of one replica. Keys with no dot or several dots
@@ -36,12 +37,18 @@ final class DotRuns implements DotMapFormat.Column<DotSet> {
     }
 
     @Override
+    @SuppressWarnings("NullAway") // nothing is skipped
     public List<DotSet> read(int size, WireInput in) {
-        List<DotSet> stores = new ArrayList<>();
+        return read(size, in, null);
+    }
+
+    /** Reads the column, with null in the place of each skipped dot. */
+    static List<@Nullable DotSet> read(int size, WireInput in, @Nullable SkippedDots skipped) {
+        List<@Nullable DotSet> stores = new ArrayList<>(size);
         while (stores.size() < size) {
             long head = in.readCount();
             if ((head & 1) == 0) {
-                readRun(head >>> 1, size, in, stores);
+                readRun(head >>> 1, size, in, stores, skipped);
             } else {
                 stores.add(readSet(head >>> 1, in));
             }
@@ -65,7 +72,8 @@ final class DotRuns implements DotMapFormat.Column<DotSet> {
         return WireInput.corrupt("a run of " + length + " dots");
     }
 
-    private static void readRun(long length, int size, WireInput in, List<DotSet> stores) {
+    private static void readRun(
+            long length, int size, WireInput in, List<@Nullable DotSet> stores, @Nullable SkippedDots skipped) {
         if (length == 0 || length > size - stores.size()) {
             throw badRun(length);
         }
@@ -74,7 +82,8 @@ final class DotRuns implements DotMapFormat.Column<DotSet> {
                 throw WireInput.corrupt("a run of dots overflows");
             }
             for (long offset = 0; offset < length; offset++) {
-                stores.add(DotSet.of(origin, counter + offset));
+                boolean isSkipped = skipped != null && skipped.add(origin, counter + offset);
+                stores.add(isSkipped ? null : DotSet.of(origin, counter + offset));
             }
             return stores;
         });
