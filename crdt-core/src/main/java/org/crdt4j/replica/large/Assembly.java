@@ -7,9 +7,11 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Causal;
@@ -41,7 +43,7 @@ public abstract class Assembly<D extends Delta<D>> {
         return false;
     }
 
-    /** Returns the fingerprint of all added dots, null if some may have been added twice. */
+    /** Returns the fingerprint of all added dots, or null if they were not counted or some may have been added twice. */
     @Nullable
     public Fingerprint dots() {
         return null;
@@ -99,14 +101,14 @@ public abstract class Assembly<D extends Delta<D>> {
                 mayRepeat();
             }
             store = store.join(piece.store().addition(), new JoinScope(DotCover.NONE, DotCover.NONE, owner));
-            Fingerprint before = dots;
-            if (before != null) {
-                Fingerprint[] sum = {before};
-                piece.store()
-                        .forEachDot((origin, counter) ->
-                                sum[0] = sum[0].plus(Fingerprint.of(secret, object, origin, counter)));
-                dots = sum[0];
+            if (dots != null) {
+                piece.store().forEachDot((DotConsumer.OfRuns) this::count);
             }
+        }
+
+        /* Only a set adopts the content with its fingerprint, so the runs of a text are not hashed. */
+        private void count(ReplicaId origin, long low, long high) {
+            dots = dots == null || low < high ? null : dots.plus(Fingerprint.of(secret, object, origin, low));
         }
 
         @Override
