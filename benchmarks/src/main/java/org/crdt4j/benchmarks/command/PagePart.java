@@ -17,6 +17,8 @@ enum PagePart {
     OPERATIONS(Section.OPERATIONS),
     MEMORY(Section.MEMORY),
     PLAIN(Section.PLAIN),
+    RECEIVED(Section.RECEIVED),
+    MEMBERS(Section.MEMBERS),
     SERVICE(Section.SERVICE),
     EVENTS(Section.EVENTS),
     UPKEEP(Section.UPKEEP),
@@ -62,6 +64,8 @@ enum PagePart {
             case OPERATIONS,
                     MEMORY,
                     PLAIN,
+                    RECEIVED,
+                    MEMBERS,
                     SERVICE,
                     EVENTS,
                     UPKEEP,
@@ -97,7 +101,7 @@ enum PagePart {
     /** Returns the programs that measure the other cells. */
     List<Probe> probes() {
         return switch (this) {
-            case PLAIN, SERVICE, EVENTS, UPDATES, CACHE -> List.of();
+            case PLAIN, RECEIVED, SERVICE, EVENTS, UPDATES, CACHE -> List.of();
             case OBJECTS ->
                 List.of(
                         Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),
@@ -109,6 +113,7 @@ enum PagePart {
             case CHECKOUT -> List.of(Probe.checkout(1_000), Probe.checkout(10_000));
             case RESTART -> List.of(Probe.restart(1_000), Probe.restart(10_000));
             case DOCUMENTS -> List.of(Probe.DOCUMENTS);
+            case MEMBERS -> List.of(Probe.members("OURS"), Probe.members("HAZELCAST"));
             case WRITES -> List.of(Probe.WRITES);
             case CONFIRMED -> List.of(Probe.CONFIRMED);
             case LIBRARIES -> List.of(Probe.SIZES.briefly(4));
@@ -140,6 +145,7 @@ enum PagePart {
             case UPDATES, OBJECTS -> isPlain ? SHORT_PATH : LONG_PATH;
             case OPERATIONS -> isPlain ? SHORT_PATH : EVENT;
             case PLAIN -> LONG_PATH;
+            case RECEIVED -> LONG_PATH.withWarmupTimes(cell.measure() == Measure.RECEIVED_TEXT ? 3 : 1);
             case EVENTS -> EVENT;
             case CACHE -> CACHED;
             default -> SHORT_PATH;

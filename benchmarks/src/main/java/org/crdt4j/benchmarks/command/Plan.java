@@ -107,8 +107,18 @@ final class Plan {
             case UPDATES -> steps.addAll(ManyObjects.updates(measure, request.mode(), efforts));
             case CHANGES -> changes(measure);
             case SERVICE -> steps.addAll(ServiceSteps.all(measure, request.mode()));
-            case OPERATIONS, MEMORY, PLAIN, EVENTS, UPKEEP, CHECKOUT, RESTART, WRITES, DOCUMENTS, CACHE ->
-                throw new IllegalStateException(measure.section() + " is measured as a part of the page");
+            case OPERATIONS,
+                    MEMORY,
+                    PLAIN,
+                    RECEIVED,
+                    MEMBERS,
+                    EVENTS,
+                    UPKEEP,
+                    CHECKOUT,
+                    RESTART,
+                    WRITES,
+                    DOCUMENTS,
+                    CACHE -> throw new IllegalStateException(measure.section() + " is measured as a part of the page");
             case STORAGE -> throw new IllegalStateException("storage is measured by a probe");
         }
     }

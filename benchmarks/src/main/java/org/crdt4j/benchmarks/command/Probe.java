@@ -27,6 +27,7 @@ import org.crdt4j.benchmarks.workload.AllocationProbe;
 import org.crdt4j.benchmarks.workload.ElementHeapProbe;
 import org.crdt4j.benchmarks.workload.SizeProbe;
 import org.crdt4j.benchmarks.worst.WorstProbe;
+import org.crdt4j.benchmarks.writes.MembersProbe;
 import org.crdt4j.benchmarks.writes.WritesProbe;
 
 /**
@@ -121,6 +122,11 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
                 RestartProbe.class.getName(),
                 List.of("" + ordersADay),
                 ordersADay / 300.0);
+    }
+
+    /** Two members of one library. */
+    static Probe members(String contender) {
+        return new Probe("two members", MembersProbe.class.getName(), List.of(contender), 45);
     }
 
     /** Some workloads of clients. */

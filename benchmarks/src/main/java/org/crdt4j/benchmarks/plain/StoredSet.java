@@ -96,7 +96,7 @@ public class StoredSet {
         };
     }
 
-    private static byte[] write(Kryo kryo, Object set) {
+    static byte[] write(Kryo kryo, Object set) {
         Output out = new Output(256, -1);
         kryo.writeObject(out, set);
         return out.toBytes();

@@ -14,11 +14,13 @@ import static org.crdt4j.benchmarks.report.Section.ELEMENTS;
 import static org.crdt4j.benchmarks.report.Section.EVENTS;
 import static org.crdt4j.benchmarks.report.Section.HEAP;
 import static org.crdt4j.benchmarks.report.Section.KEYSTROKES;
+import static org.crdt4j.benchmarks.report.Section.MEMBERS;
 import static org.crdt4j.benchmarks.report.Section.MEMORY;
 import static org.crdt4j.benchmarks.report.Section.OBJECTS;
 import static org.crdt4j.benchmarks.report.Section.OPERATIONS;
 import static org.crdt4j.benchmarks.report.Section.PAIR;
 import static org.crdt4j.benchmarks.report.Section.PLAIN;
+import static org.crdt4j.benchmarks.report.Section.RECEIVED;
 import static org.crdt4j.benchmarks.report.Section.REPLICAS;
 import static org.crdt4j.benchmarks.report.Section.RESTART;
 import static org.crdt4j.benchmarks.report.Section.SERVICE;
@@ -336,6 +338,14 @@ public enum Measure {
 
     PLAIN_STORED(PLAIN, "plain", "load a set of N, add and save", "StoredSet.loadAddSave"),
     PLAIN_FOLDED(PLAIN, "plain", "one delta in a fold of N", "FoldedDeltas.fold"),
+
+    RECEIVED_SET(RECEIVED, "received", "decode and merge a set of N", "ReceivedState.OfSet.decodeAndMerge"),
+    RECEIVED_MAP(RECEIVED, "received", "decode and merge a map of N", "ReceivedState.OfMap.decodeAndMerge"),
+    RECEIVED_TEXT(RECEIVED, "received", "the first copy of the paper", "FirstCopy.copy"),
+
+    MEMBERS_START(MEMBERS, "members", "processor time of the start", "members-start"),
+    MEMBERS_PUT(MEMBERS, "members", "processor time of a put", "members-put"),
+    MEMBERS_INCREMENT(MEMBERS, "members", "processor time of an increment", "members-increment"),
 
     EVENT_PUT(EVENTS, "events", "put into a map", "EventCosts.put"),
     EVENT_LATEST(EVENTS, "events", "LatestValues.put", "EventCosts.position"),

@@ -47,6 +47,10 @@ public enum Section {
     MEMORY(Kind.PAGE, "The heap of one among N elements"),
     /** Objects that an application stores and merges by itself. */
     PLAIN(Kind.PAGE, "A plain set"),
+    /** States that arrive as bytes. */
+    RECEIVED(Kind.PAGE, "A received state"),
+    /** Two nodes beside two members of Hazelcast. */
+    MEMBERS(Kind.PAGE, "Two members of a cluster"),
     /** The classes for late events. */
     EVENTS(Kind.PAGE, "An event among N live entries"),
     /** The calls of those classes that look at all entries. */

@@ -11,14 +11,16 @@ import java.util.UUID;
 import java.util.function.IntUnaryOperator;
 
 /** The {@code ReplicatedMap} of one embedded member of Hazelcast, which by default keeps its values as objects. */
-final class HazelcastService implements Service {
+public final class HazelcastService implements Service {
 
     private static final String LOOPBACK = "127.0.0.1";
 
     private final HazelcastInstance member = Hazelcast.newHazelcastInstance(isolated());
 
+    HazelcastService() {}
+
     /** Returns the settings of a member that listens on loopback, looks for no other member and reports nothing to its maker. */
-    static Config isolated() {
+    public static Config isolated() {
         Config config = new Config()
                 .setClusterName("crdt4j-" + UUID.randomUUID())
                 .setProperty("hazelcast.phone.home.enabled", "false")

@@ -163,7 +163,7 @@ public final class WritesProbe {
     }
 
     @SuppressWarnings("deprecation") // Thread.threadId() exists since JDK 19.
-    private static Map<Long, Long> timesOfOtherThreads() {
+    static Map<Long, Long> timesOfOtherThreads() {
         Map<Long, Long> times = new HashMap<>();
         for (long thread : THREADS.getAllThreadIds()) {
             long time = THREADS.getThreadCpuTime(thread);

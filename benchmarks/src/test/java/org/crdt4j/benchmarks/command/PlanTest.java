@@ -72,6 +72,7 @@ class PlanTest {
         PagePart.OPERATIONS.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         PagePart.CACHE.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         PagePart.EVENTS.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
+        PagePart.RECEIVED.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         PagePart.PLAIN.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         for (Measure measure : Measure.values()) {
             assertEquals(measure.isTimed(), made.contains(measure), measure::name);
@@ -126,6 +127,8 @@ class PlanTest {
                             && part != PagePart.CHECKOUT
                             && part != PagePart.RESTART
                             && part != PagePart.PLAIN
+                            && part != PagePart.RECEIVED
+                            && part != PagePart.MEMBERS
                             && part != PagePart.EVENTS
                             && part != PagePart.UPKEEP
                             && part != PagePart.WRITES
