@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
+// snippet: tutorial
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,7 +31,6 @@ public final class ShoppingList {
         String name = arguments[0];
         int port = Integer.parseInt(arguments[1]);
         List<String> seeds = List.of(arguments).subList(2, arguments.length);
-        // snippet: tutorial
         try (Replica replica = Replica.builder(name)
                         .storage(DurableStorage.open(Path.of("data", name)))
                         .open();
@@ -42,7 +42,6 @@ public final class ShoppingList {
             new ShoppingList(replica)
                     .run(new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())), System.out);
         }
-        // end
     }
 
     /** Shows each change, and does what each line says until there are no more. */
@@ -70,3 +69,4 @@ public final class ShoppingList {
         return new TreeSet<>(list.elements());
     }
 }
+// end
