@@ -59,7 +59,7 @@ public final class Revival {
      *
      * @deprecated use the constructor with a {@link Lineage}, which recognises content that another replica has brought back
      */
-    @Deprecated
+    @Deprecated(since = "0.4.0")
     public Revival(DotCover expired, ReplicaId author) {
         this(
                 new Lineage(),
@@ -136,7 +136,7 @@ public final class Revival {
      *
      * @deprecated a revival with a {@link Lineage} cancels surplus counts by itself
      */
-    @Deprecated
+    @Deprecated(since = "0.4.0")
     public Revival takingBack() {
         Revival reverse = new Revival(new Lineage(), new Unlisted(DotCover.NONE, Map.of()), author, occasion, true);
         reverse.counts.addAll(counts);

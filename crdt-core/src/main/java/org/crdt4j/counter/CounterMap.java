@@ -174,7 +174,7 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
      *
      * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
      */
-    @Deprecated
+    @Deprecated(since = "0.6.0")
     @Override
     @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
     public boolean isEmpty() {

@@ -126,7 +126,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
      * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
      *     Only {@code size()} also leaves out entries whose lease has run out.
      */
-    @Deprecated
+    @Deprecated(since = "0.6.0")
     @Override
     @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
     public final boolean isEmpty() {

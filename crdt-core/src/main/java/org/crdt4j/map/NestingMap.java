@@ -134,7 +134,7 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
      *
      * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
      */
-    @Deprecated
+    @Deprecated(since = "0.6.0")
     @Override
     @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
     public final boolean isEmpty() {

@@ -111,7 +111,7 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
      *
      * @deprecated Use {@link #elements}, which does the same.
      */
-    @Deprecated
+    @Deprecated(since = "0.3.0")
     @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
     public final List<E> view() {
         return elements();

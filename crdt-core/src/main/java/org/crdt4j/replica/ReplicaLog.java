@@ -20,7 +20,7 @@ import org.crdt4j.replica.host.Serving;
  *
  * @deprecated Applications need none of it. The modules of the library use {@code ReplicaHost}, to which this class forwards.
  */
-@Deprecated
+@Deprecated(since = "0.5.0")
 @InternalApi
 public final class ReplicaLog {
 

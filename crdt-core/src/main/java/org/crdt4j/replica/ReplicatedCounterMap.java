@@ -115,7 +115,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
      *
      * @deprecated Use {@link #view}, which does the same.
      */
-    @Deprecated
+    @Deprecated(since = "0.3.0")
     @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
     public Map<K, BigInteger> counts() {
         return view();

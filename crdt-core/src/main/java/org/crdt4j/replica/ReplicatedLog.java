@@ -115,7 +115,7 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
      *
      * @deprecated Use {@link #items}, which does the same.
      */
-    @Deprecated
+    @Deprecated(since = "0.3.0")
     @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
     public List<E> view() {
         return items();

@@ -232,7 +232,7 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
      *
      * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
      */
-    @Deprecated
+    @Deprecated(since = "0.6.0")
     @Override
     @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
     public final boolean isEmpty() {

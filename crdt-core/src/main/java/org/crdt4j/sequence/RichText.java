@@ -442,7 +442,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange>
      *
      * @deprecated Use {@link #isVacant()} to ask whether the object has no content, or {@link #isStoreEmpty()} for the same result.
      */
-    @Deprecated
+    @Deprecated(since = "0.6.0")
     @Override
     @SuppressWarnings("InlineMeSuggester") // the caller has to choose the replacement
     public boolean isEmpty() {
