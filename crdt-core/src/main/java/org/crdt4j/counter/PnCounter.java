@@ -37,6 +37,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A counter that goes up and down (PN-counter). The cheapest counter; it cannot be reset, see {@link ResettableCounter}.
  *
+ * <!-- snippet: javadoc-PnCounter -->
+ * <pre>{@code
+ * PnCounter eu = new PnCounter();
+ * PnCounter us = eu.fork(); // an independent copy
+ * eu.increment(5);
+ * us.decrement(2);
+ * long value = eu.merge(us).value(); // 3
+ * }</pre>
+ *
+ * <p>This is a plain object, which you merge and store yourself; {@link org.crdt4j.replica.Replica#pnCounter} returns a thread-safe handle
+ * instead. Each change takes effect at once and returns its delta, which other copies can {@code join}. You may ignore the deltas if you
+ * merge or save whole copies.
+ *
  * <p>Concurrent increments and decrements all count. Deltas may arrive in any order, late and repeatedly; a lost delta is superseded by
  * later ones of the same replica. The value has no lower bound.
  *
@@ -68,7 +81,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
 
     private final OwnCounts counts;
 
-    /** Creates a counter at 0. It has an identity of its own. */
+    /** Creates a counter at 0. It has a replica ID of its own. */
     public PnCounter() {
         this(ReplicaContext.forOneObject());
     }
@@ -76,18 +89,18 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     /**
      * Creates a counter at 0.
      *
-     * @param replicaContext the identity, clock and context of its replica
+     * @param replicaContext its replica ID, clock and causal context
      */
     public PnCounter(ReplicaContext replicaContext) {
         this(replicaContext.replica());
     }
 
-    /** Creates a counter at 0. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    /** Creates a counter at 0. It writes under the given replica ID, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
     public PnCounter(ReplicaId identity) {
         counts = new OwnCounts(Objects.requireNonNull(identity, "identity"), 2);
     }
 
-    /** Returns the type descriptor. */
+    /** Returns the type descriptor, which methods such as {@code Codec.load} take. */
     public static CrdtType<PnCounter, Tallies, ValueChange<BigInteger>> type() {
         return TYPE;
     }
@@ -132,6 +145,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     /**
      * Adds 1.
      *
+     * @return the delta of this change, which you may ignore
      * @throws ArithmeticException if the total of this replica's increments would not fit into a {@code long}; the counter is then
      * unchanged
      */
@@ -143,6 +157,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
      * Adds a number.
      *
      * @param amount the number to add; negative to subtract
+     * @return the delta of this change, which you may ignore
      * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */
     public Tallies increment(long amount) {
@@ -155,6 +170,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     /**
      * Subtracts 1.
      *
+     * @return the delta of this change, which you may ignore
      * @throws ArithmeticException if the total of this replica's decrements would not fit into a {@code long}; the counter is then
      * unchanged
      */
@@ -166,6 +182,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
      * Subtracts a number.
      *
      * @param amount the number to subtract; negative to add
+     * @return the delta of this change, which you may ignore
      * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */
     public Tallies decrement(long amount) {

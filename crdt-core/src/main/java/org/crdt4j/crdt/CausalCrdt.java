@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Base class of the causal types: a dot store that is edited in place, and the causal context of the object that it belongs to.
  *
- * <p>A causal type can stand alone or inside an observed-remove map; inside a map, it shares the map's context.
+ * <p>A causal type can stand alone or inside an observed-remove map; inside a map, it shares the map's context. The protected methods are
+ * only for authors of types.
  *
  * @param <S> its dot store
  * @param <C> its change reports
@@ -49,7 +50,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     /**
      * Creates a live object over a store.
      *
-     * @param replicaContext the replica's identity, clock and context
+     * @param replicaContext its replica ID, clock and causal context
      * @param store the initial store, usually empty
      */
     protected CausalCrdt(ReplicaContext replicaContext, S store) {
@@ -64,7 +65,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     /**
      * Returns the replica context.
      *
-     * @return the identity of this replica, its clock, and what it has seen of this object
+     * @return the ID of this replica, its clock, and what it has seen of this object
      */
     protected final ReplicaContext replicaContext() {
         return replicaContext;
@@ -174,7 +175,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Joins a delta whose sender has seen more than the delta's context shows, as a replica knows it of a peer.
+     * For authors of types: joins a delta whose sender has seen more than the delta's context shows, as a replica knows it of a peer.
      *
      * @param delta the sender's delta; its context is added to what this object has seen
      * @param senderSaw what the sender had seen: a dot that it covers and the delta does not contain was removed
@@ -214,7 +215,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Like {@link #join(Causal, DotCover)}, for the state of a peer.
+     * Internal: like {@link #join(Causal, DotCover)}, for the state of a peer.
      *
      * @param isWhole whether the state has also what this replica does not lack
      */
@@ -230,14 +231,17 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         return join(state, scope);
     }
 
-    /** Returns whether the store of a peer, which is not joined yet, has a change whose result may depend on a forgotten trace. */
+    /**
+     * Internal: returns whether the store of a peer, which is not joined yet, has a change whose result may depend on a forgotten tombstone.
+     */
     @InternalApi
     public final boolean needsForgotten(S arriving, Forgotten forgotten) {
         return arriving.needsForgotten(store, replicaContext.seen(), forgotten);
     }
 
     /**
-     * Starts with a store that was built elsewhere, in constant time whatever its size. Joining the store has the same result.
+     * For authors of types: starts with a store that was built elsewhere, in constant time whatever its size. Joining the store has the
+     * same result.
      *
      * @param whole the store, of which this replica has seen nothing
      * @param editor the owner token of the store; only this object may use it from now on
@@ -279,7 +283,8 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Merges the different store of a replica that has seen the same events, and keeps both contents, see {@link DotStore#united}.
+     * For authors of types: merges the different store of a replica that has seen the same events, and keeps both contents, see
+     * {@link DotStore#united}.
      *
      * @param theirs the store of the other replica
      * @return the delta that brings every replica to the merged store; empty if both show the same
@@ -290,7 +295,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         return events.count() == 0 ? emptyDelta() : joinOwn(new Causal<>(united, events.context()));
     }
 
-    /** A mutator that brings back what an earlier store of this object had and that has expired, see {@link DotStore#revived}. */
+    /** Internal: a mutator that brings back what an earlier store of this object had and that has expired, see {@link DotStore#revived}. */
     @InternalApi
     public final void revive(S earlier, Revival revival) {
         Reissue events = new Reissue(replicaContext::nextDot);
@@ -311,7 +316,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Joins a delta of one event in place where that is simple. An optional shortcut, which does not report changes.
+     * For authors of types: joins a delta of one event in place where that is simple. An optional shortcut, which does not report changes.
      *
      * @param theirs the store of the delta
      * @param seen what this side has seen
@@ -323,8 +328,8 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Joins a delta of one event in place and adds it to the context, where that is simple. An optional shortcut, which does not report
-     * changes.
+     * For authors of types: joins a delta of one event in place and adds it to the context, where that is simple. An optional shortcut,
+     * which does not report changes.
      *
      * @param theirs the store of a delta whose context {@linkplain CausalContext#ofDelta follows from it}
      * @param context everything that this side has seen
@@ -335,7 +340,8 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Joins two stores and reports the change. Types with large stores override this to report from the changed keys only.
+     * For authors of types: joins two stores and reports the change. Types with large stores override this to report from the changed keys
+     * only.
      *
      * @param mine the store of this object
      * @param theirs the store of the delta
@@ -356,7 +362,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Returns the difference between two stores.
+     * For authors of types: returns the difference between two stores.
      *
      * @param before the store before
      * @param after the store after
@@ -370,7 +376,8 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Passes on the dots that identify the visible value: the same at replicas that agree, even if some have dropped invisible dots.
+     * For authors of types: passes on the dots that identify the visible value: the same at replicas that agree, even if some have dropped
+     * invisible dots.
      *
      * @param action receives the dots
      */
@@ -378,7 +385,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         forEachVisibleDot(store, action);
     }
 
-    /** Passes on all dots of the store. It does not freeze the store, which would make the next changes copy parts of it. */
+    /** Internal: passes on all dots of the store. It does not freeze the store, which would make the next changes copy parts of it. */
     @InternalApi
     public final void forEachStoredDot(DotConsumer action) {
         store.forEachDot(action);
@@ -395,9 +402,9 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Passes on how the {@linkplain #forEachVisibleDot(DotConsumer) visible dots} differ between two versions of a store. A replica keeps its
-     * digest up to date with this. By default it visits all dots of both; a type with large stores leaves out the parts that they share. May
-     * be called while another thread reads this object.
+     * For authors of types: passes on how the {@linkplain #forEachVisibleDot(DotConsumer) visible dots} differ between two versions of a
+     * store. A replica keeps its digest up to date with this. By default it visits all dots of both; a type with large stores leaves out
+     * the parts that they share. May be called while another thread reads this object.
      *
      * @param before an earlier store, which has not been edited since
      * @param after a later store, which is not edited any more either
@@ -458,7 +465,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Returns the store as an immutable value, in O(1). The next edit makes a new version of it.
+     * For authors of types: returns the store as an immutable value, in O(1). The next edit makes a new version of it.
      *
      * @return the store, which does not change any more
      */
@@ -498,7 +505,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Returns the dots that a delta since some version leaves out because the peer has them.
+     * For authors of types: returns the dots that a delta since some version leaves out because the peer has them.
      *
      * @param unseen the part of the store that is in the delta
      * @return the dots of the other part
@@ -510,7 +517,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     /**
      * Removes everything in this object. If a remainder has to stay, the removal has its own dot, which shows who has seen it.
      *
-     * @return the delta, already joined into this object
+     * @return the delta of this change, which you may ignore
      */
     public final Causal<S> removeAll() {
         S before = store;
@@ -578,7 +585,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         }
     }
 
-    /** Returns whether a join or a compaction has requested mending since the last call. */
+    /** Internal: returns whether a join or a compaction has requested mending since the last call. */
     @InternalApi
     public final boolean takeMendingRequest() {
         boolean isRequested = isMendingRequested;
@@ -586,14 +593,14 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         return isRequested;
     }
 
-    /** Returns whether {@link #mend} may have something to do, here or in a child. */
+    /** Internal: returns whether {@link #mend} may have something to do, here or in a child. */
     @InternalApi
     public boolean needsMending() {
         return false;
     }
 
     /**
-     * A mutator that makes the changes which a join or a compaction has called for, since they need an event.
+     * Internal: a mutator that makes the changes which a join or a compaction has called for, since they need an event.
      *
      * @param isOwn selects the events for which this replica is responsible
      */

@@ -7,7 +7,8 @@ import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live object of a state-based type. Its mutators return the delta that other replicas have to join.
+ * A live object of a state-based type. Its mutators, the methods that change it, return a delta that other copies can join. You may ignore
+ * the deltas if you merge whole states, or if the object belongs to a {@code Replica}.
  *
  * <p>Mutable and not thread-safe; {@code org.crdt4j.replica} has thread-safe handles. Deltas, states and values are immutable.
  *
@@ -37,7 +38,7 @@ public interface Crdt<D extends Delta<D>, C> {
      * Runs several mutators and returns their changes as one delta.
      *
      * @param mutators calls mutators of this object; if it throws, the changes made so far stay, in this object only
-     * @return the join of their deltas
+     * @return the join of their deltas, which you may ignore
      */
     D inOneDelta(Runnable mutators);
 
@@ -51,7 +52,7 @@ public interface Crdt<D extends Delta<D>, C> {
     /**
      * Returns what a peer lacks.
      *
-     * @param seen what the peer has seen of this object's dots
+     * @param seen the {@linkplain Mergeable#version version vector} of the peer's copy
      * @return a delta that brings the peer up to this state; types without dots return the whole state
      */
     D deltaSince(VersionVector seen);
@@ -63,7 +64,10 @@ public interface Crdt<D extends Delta<D>, C> {
      */
     void compact(VersionVector stable);
 
-    /** Compacts as far as a replica allows. By default it does nothing while traces are kept, and otherwise waits for all known replicas. */
+    /**
+     * Internal: compacts as far as a replica allows. By default it does nothing while tombstones are kept, and otherwise waits for all
+     * known replicas.
+     */
     @InternalApi
     default void compact(Stability stability) {
         if (!stability.keepsTraces()) {
@@ -79,7 +83,7 @@ public interface Crdt<D extends Delta<D>, C> {
     void observe(@Nullable Consumer<? super C> observer);
 
     /**
-     * Checks the invariants of the representation.
+     * For authors of types and for tests: checks the invariants of the representation.
      *
      * @throws IllegalStateException if one is violated, which is a bug in this library
      */

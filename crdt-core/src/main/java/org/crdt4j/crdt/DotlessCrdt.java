@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Base class of the types without dots: the state is itself a delta, and only grows.
  *
  * <p>Extend this class if the state is edited in place, as that of a large set has to be. If it is an immutable value, extend {@link
- * LatticeCrdt}, which needs less code.
+ * LatticeCrdt}, which needs less code. The protected methods are only for authors of types.
  *
  * @param <D> its deltas
  * @param <C> its change reports
@@ -32,7 +32,7 @@ public abstract class DotlessCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
     /** Creates a live object without an observer. */
     protected DotlessCrdt() {}
 
-    /** Creates an empty object of this type, in which {@link #inOneDelta} joins the deltas of several mutators. */
+    /** For authors of types: creates an empty object of this type, in which {@link #inOneDelta} joins the deltas of several mutators. */
     protected abstract Crdt<D, ?> newEmpty();
 
     /**

@@ -22,7 +22,8 @@ import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class of the types in which the newest write of each key wins, including removals.
+ * Base class of the types in which the newest write of each key wins, including removals. The protected methods are only for authors of
+ * types.
  *
  * @param <K> the keys
  * @param <V> what is written
@@ -42,7 +43,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     /**
      * Creates a live object over a store.
      *
-     * @param replicaContext the replica's identity, clock and context
+     * @param replicaContext its replica ID, clock and causal context
      * @param store the initial store, usually empty
      */
     protected LastWriterWinsCrdt(ReplicaContext replicaContext, DotMap<K, DotFun<Stamped<V>>> store) {
@@ -76,7 +77,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     }
 
     /**
-     * Starts a report.
+     * For authors of types: starts a report.
      *
      * @return an empty collector
      */
@@ -99,7 +100,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     protected void joined(K key, @Nullable DotFun<Stamped<V>> after) {}
 
     /**
-     * Called after a local write.
+     * For authors of types: called after a local write.
      *
      * @param before the writes before, or null for none
      * @param after the write that remains
@@ -200,7 +201,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     }
 
     /**
-     * Refuses the time of a write that can no longer be ordered against compacted removals.
+     * For authors of types: refuses the time of a write that can no longer be ordered against compacted removals.
      *
      * @throws IllegalArgumentException if the key is unknown and the time is not later than that of the compacted removals
      */
@@ -211,7 +212,11 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         }
     }
 
-    /** Removes every present key, all with the same time. */
+    /**
+     * Removes every present key, all with the same time.
+     *
+     * @return the delta of this change, which you may ignore
+     */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> clear() {
         List<K> keys = new ArrayList<>();
         List<DotFun<Stamped<V>>> removed = new ArrayList<>();

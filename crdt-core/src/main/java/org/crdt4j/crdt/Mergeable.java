@@ -19,8 +19,8 @@ import org.crdt4j.error.IncompatibleTypeException;
  * AddWinsSet<String> loaded = codec.load(AddWinsSet.type(), saved);
  * }</pre>
  *
- * <p>An object records its changes under an <b>identity</b>. A new, forked, loaded or deserialized object has a random one of its own,
- * which is always safe. The identity enters the state with the object's first change, and stays there. An application that loads and
+ * <p>An object records its changes under a <b>replica ID</b>. A new, forked, loaded or deserialized object has a random one of its own,
+ * which is always safe. The ID enters the state with the object's first change, and stays there. An application that loads and
  * changes an object for each request should therefore keep it with {@code Codec.column}.
  *
  * <p>An object that is nested in a map or a document, or that belongs to a {@code Replica}, has no history of its own. Merging, forking,
@@ -44,7 +44,7 @@ public interface Mergeable<T extends Crdt<?, ?>> {
      * @param other the other copy, which keeps its value
      * @return this object, so that the method fits {@code Map.merge} and {@code Stream.collect}
      * @throws IncompatibleTypeException if the other object has another type, such as a sketch of another size; nothing changes then
-     * @throws org.crdt4j.error.DuplicateReplicaException if both objects write under one {@linkplain #fork(ReplicaId) named identity}, and
+     * @throws org.crdt4j.error.DuplicateReplicaException if both objects write under one {@linkplain #fork(ReplicaId) named replica ID}, and
      *     have different changes with the same number; nothing changes then. That cannot be seen once one of the two changes is removed or
      *     overwritten, nor in a type that is no {@link CausalCrdt}, such as {@code PnCounter}
      */
@@ -52,16 +52,16 @@ public interface Mergeable<T extends Crdt<?, ?>> {
         return Copies.merge(this, Objects.requireNonNull(other, "other"));
     }
 
-    /** Returns an independent copy with an identity of its own and no observer. It takes time in proportion to the state. */
+    /** Returns an independent copy with a replica ID of its own and no observer. It takes time in proportion to the state. */
     default T fork() {
         return Copies.fork(this, null);
     }
 
     /**
-     * Returns an independent copy that makes its changes under a given identity, so that the state does not grow with each copy.
+     * Returns an independent copy that makes its changes under a given replica ID, so that the state does not grow with each copy.
      *
-     * <p>The copy must contain every change that was ever made to this object under that identity, and no other copy may write under it
-     * from now on. Otherwise a merge <b>loses changes</b>. So does a merge of different objects that use the same identity.
+     * <p>The copy must contain every change that was ever made to this object under that replica ID, and no other copy may write under it
+     * from now on. Otherwise a merge <b>loses changes</b>. So does a merge of different objects that use the same replica ID.
      * For stored objects, use {@code Codec.column}, which gives each its own.
      */
     default T fork(ReplicaId identity) {
@@ -69,8 +69,9 @@ public interface Mergeable<T extends Crdt<?, ?>> {
     }
 
     /**
-     * Returns what a peer passes to {@link Crdt#deltaSince} or {@code Codec.saveSince} to leave out what this copy has. Equal versions do
-     * not imply equal values: a removal need not change the version, and it is always empty for a type that is no {@link CausalCrdt}.
+     * Returns the version vector, which a peer passes to {@link Crdt#deltaSince} or {@code Codec.saveSince} to leave out what this copy
+     * has. Equal versions do not imply equal values: a removal need not change the version, and it is always empty for a type that is no
+     * {@link CausalCrdt}.
      */
     default VersionVector version() {
         return this instanceof CausalCrdt<?, ?> causal
@@ -78,7 +79,7 @@ public interface Mergeable<T extends Crdt<?, ?>> {
                 : VersionVector.empty();
     }
 
-    /** Returns the number of identities in the state. */
+    /** Internal: returns the number of replica IDs in the state. */
     @InternalApi
     default int identityCount() {
         return this instanceof CausalCrdt<?, ?> causal

@@ -37,10 +37,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * A map in which the newest write of a key wins (LWW-map).
  *
- * <p>Among concurrent writes to one key, the one with the greatest time wins; if the times are equal, the one of the greater replica
- * identity, then the later event. A removal is a write like any other: it wins over older puts, including puts that its author has not
- * seen, and loses against newer ones. Different keys are independent. Times are hybrid: a write is never older than the writes of the key
- * that its author had seen. Writes that lose are reported to the observer as overruled, unless the key was absent and still is.
+ * <!-- snippet: javadoc-LastWriterWinsMap -->
+ * <pre>{@code
+ * LastWriterWinsMap<String, String> phone = new LastWriterWinsMap<>();
+ * phone.put("theme", "light");
+ * LastWriterWinsMap<String, String> laptop = phone.fork(); // an independent copy
+ * laptop.put("theme", "dark");
+ * phone.put("font", "serif");
+ * Map<String, String> settings = phone.merge(laptop).value(); // theme=dark and font=serif
+ * }</pre>
+ *
+ * <p>This is a plain object, which you merge and store yourself; {@link org.crdt4j.replica.Replica#map} returns a thread-safe handle
+ * instead. Each change takes effect at once and returns its delta, which other copies can {@code join}. You may ignore the deltas if you
+ * merge or save whole copies.
+ *
+ * <p>Among concurrent writes to one key, the one with the greatest time wins; if the times are equal, the one of the greater replica ID,
+ * then the later event. A removal is a write like any other: it wins over older puts, including puts that its author has not seen, and
+ * loses against newer ones. Different keys are independent. Times are hybrid: a write is never older than the writes of the key that its
+ * author had seen. Writes that lose are reported to the observer as overruled, unless the key was absent and still is.
  *
  * <p><b>The merge.</b> Each write has a time and a dot, which is its unique name, and replaces the writes of its key that its author had
  * seen. {@link DotFun#join} keeps the writes that neither side has replaced, and
@@ -49,11 +63,14 @@ import org.jspecify.annotations.Nullable;
  * <p>This type is also known as {@index LWW-Map} or {@index LWWMap}.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Putting, removing, lookups, and joining a delta of one key take O(1);
- * joining a whole state takes O(keys of both). A removed key stays as a tombstone until {@link #compact} is called with a version that
+ * joining a whole state takes O(keys of both). A removed key stays as a tombstone until {@link #compact} is called with a version vector that
  * shows that every replica has seen the removal and the writes that it overruled. Do not compact a map while writes with older explicit
  * times may still arrive. Keys need {@code equals} and {@code hashCode}; keys and values must be immutable. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
+ *
+ * @param <K> the keys, which must not be null; saving the map needs a codec that knows their class
+ * @param <V> the values, with the same conditions; a value is replaced as a whole, and its parts do not merge
  */
 @DefaultSerializer(CrdtSerializer.class)
 @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
@@ -71,12 +88,12 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
                     LastWriterWinsMap::new,
                     WireFormat.dotMap(LastWriterWins.format()));
 
-    /** Creates an empty map. It has an identity of its own. */
+    /** Creates an empty map. It has a replica ID of its own. */
     public LastWriterWinsMap() {
         this(ReplicaContext.forOneObject());
     }
 
-    /** Creates an empty map. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    /** Creates an empty map. It writes under the given replica ID, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
     public LastWriterWinsMap(ReplicaId identity) {
         this(ReplicaContext.forOneObject(identity));
     }
@@ -84,7 +101,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
     /**
      * Creates an empty map.
      *
-     * @param replicaContext the identity, clock and context of its replica
+     * @param replicaContext its replica ID, clock and causal context
      */
     public LastWriterWinsMap(ReplicaContext replicaContext) {
         this(replicaContext, DotMap.empty());
@@ -94,7 +111,12 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
         super(replicaContext, store);
     }
 
-    /** Returns the type descriptor. */
+    /**
+     * Returns the type descriptor, which methods such as {@code Codec.load} take.
+     *
+     * @param <K> the keys
+     * @param <V> the values
+     */
     @SuppressWarnings("unchecked")
     public static <K, V>
             CausalType<LastWriterWinsMap<K, V>, DotMap<K, DotFun<Stamped<V>>>, MapChange<K, RegisterChange<V>>> type() {
@@ -149,13 +171,17 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
         return new Entries();
     }
 
-    /** Returns the current entries, in O(1). */
+    /** Returns an immutable snapshot of the entries, in O(1). */
     @Override
     public Map<K, V> value() {
         return TimedWrites.asMap(frozenStore());
     }
 
-    /** Puts a value with the present time. */
+    /**
+     * Puts a value with the present time.
+     *
+     * @return the delta of this change, which you may ignore
+     */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> put(K key, V value) {
         replicaContext().admit(Objects.requireNonNull(key, "key"));
         replicaContext().admit(Objects.requireNonNull(value, "value"));
@@ -167,6 +193,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
      * this replica as at all others.
      *
      * @param time the time of the event; later than the removals that were compacted
+     * @return the delta of this change, which you may ignore
      * @throws IllegalArgumentException if the time is not later than the compacted removals and the key is unknown
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> put(K key, V value, HybridTimestamp time) {
@@ -179,6 +206,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
      * Like {@link #put(Object, Object, HybridTimestamp)}, with an {@code Instant}.
      *
      * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta of this change, which you may ignore
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> put(K key, V value, Instant time) {
         return put(key, value, HybridTimestamp.of(time));
@@ -186,6 +214,8 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
 
     /**
      * Removes a key with the present time. Removing an absent key is recorded too and wins against older puts, concurrent ones included.
+     *
+     * @return the delta of this change, which you may ignore
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> remove(K key) {
         return write(key, null);
@@ -195,6 +225,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
      * Removes a key with a given time, for events that carry their own.
      *
      * @param time the time of the event; later than the removals that were compacted
+     * @return the delta of this change, which you may ignore
      * @throws IllegalArgumentException if the time is not later than the compacted removals and the key is unknown
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> remove(K key, HybridTimestamp time) {
@@ -205,6 +236,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
      * Like {@link #remove(Object, HybridTimestamp)}, with an {@code Instant}.
      *
      * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta of this change, which you may ignore
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> remove(K key, Instant time) {
         return remove(key, HybridTimestamp.of(time));

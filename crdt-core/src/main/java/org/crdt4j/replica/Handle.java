@@ -10,7 +10,8 @@ import org.crdt4j.replica.write.Admission;
 
 /**
  * Base class of all handles. A handle refers to an object of a replica by name. The object is created by its first change, and the handle
- * stays valid if it is deleted and recreated. Get handles from a {@link Replica}. Thread-safe.
+ * stays valid if it is deleted and recreated. Get handles from a {@link Replica}, which records each change for its storage and its peers.
+ * Thread-safe.
  *
  * @param <V> the value that a listener receives first
  * @param <C> the change reports
@@ -48,6 +49,7 @@ public abstract sealed class Handle<V, C>
      * Calls a listener with each change, local or from a peer, exactly once and in order.
      *
      * @param listener receives the changes; called outside of any lock, see {@link ListenerCalls}; exceptions are logged and counted, and have no other effect
+     * @return the subscription; close it to stop the calls
      */
     public final Subscription onChange(Consumer<? super ObjectChange<C>> listener) {
         return object.onChange(listener);
@@ -58,6 +60,7 @@ public abstract sealed class Handle<V, C>
      *
      * @param first receives the current value
      * @param listener receives the later changes; both are called outside of any lock
+     * @return the subscription; close it to stop the calls
      */
     @SuppressWarnings("unchecked")
     public final Subscription onChange(Consumer<? super V> first, Consumer<? super ObjectChange<C>> listener) {
@@ -65,13 +68,13 @@ public abstract sealed class Handle<V, C>
         return object.onChange(value -> first.accept((V) value), listener);
     }
 
-    /** Calls a listener when the replica or the spaces of this object are closed, or at once if the closing has begun. */
+    /** Internal: calls a listener when the replica or the spaces of this object are closed, or at once if the closing has begun. */
     @InternalApi
     public final Subscription onClose(Runnable listener) {
         return object.onClose(listener);
     }
 
-    /** Returns the current value, which is immutable. */
+    /** Internal: returns the current value, which is immutable. */
     @InternalApi
     @SuppressWarnings("unchecked") // each subclass determines the type of its value
     public final V current() {

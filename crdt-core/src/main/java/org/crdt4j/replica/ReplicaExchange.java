@@ -24,7 +24,7 @@ import org.crdt4j.replica.exchange.ExchangeFile;
  * <table class="striped">
  * <caption>Ways to send changes</caption>
  * <tr><th>If you</th><th>use</th></tr>
- * <tr><td>know the version of the peer</td><td>{@link #deltasSince}</td></tr>
+ * <tr><td>know the version vector of the peer</td><td>{@link #deltasSince}</td></tr>
  * <tr><td>know it, and the peer may have other versions of your classes</td><td>{@link #checkedDeltasSince}</td></tr>
  * <tr><td>know it, and the changes may not fit into memory</td><td>{@link #messagesSince}</td></tr>
  * <tr><td>have a channel in both directions that may lose messages</td><td>{@link Replica#digest} at intervals</td></tr>
@@ -58,7 +58,7 @@ public sealed interface ReplicaExchange permits Replica {
     /**
      * Like {@link #deltasSince}, but each message also has the order of the fields of the registered classes, unless it is too large for
      * that. A peer that would read one of them wrongly applies nothing, logs an error and names the class in {@link Reaction#refusals}. Use
-     * this if the peer may run another version of your program. Replicas of 0.1.0 and 0.2.0 refuse these messages.
+     * this if the peer may run another version of your program.
      *
      * @param seen the peer's {@link Replica#version}
      * @return messages for the peer's {@link Replica#receive}
@@ -80,18 +80,20 @@ public sealed interface ReplicaExchange permits Replica {
      * later.
      *
      * <p>The sink runs on a thread that writes, so it should only put the bytes into a queue. A slow sink misses messages, and peers then
-     * get those changes only when they next compare their data.
+     * get those changes only in the next round of anti-entropy.
      *
      * @param sink receives the bytes; called outside of any lock
+     * @return the subscription; close it to stop the calls
      */
     Subscription onPush(Consumer<byte[]> sink);
 
     /**
-     * Like {@link #onPush}, for a transport that subscribes at its first connection and then exchanges digests, as a GossipNode does. If the
-     * replica has written since it reopened its storage, the sink gets nothing until a peer has compared versions, and that peer gets the
-     * changes with an answer. So a restored backup sends no event under a number that peers know for another change.
+     * Like {@link #onPush}, for a transport that subscribes at its first connection and then exchanges digests, as a GossipNode does. If
+     * the replica has written since it reopened its storage, the sink gets nothing until a peer has compared version vectors, and that peer
+     * gets the changes with an answer. So a restored backup sends no event under a number that peers know for another change.
      *
      * @param sink receives the bytes; called outside of any lock
+     * @return the subscription; close it to stop the calls
      */
     Subscription onConfirmedPush(Consumer<byte[]> sink);
 
@@ -99,6 +101,7 @@ public sealed interface ReplicaExchange permits Replica {
      * Like {@link #onPush}, with the event numbers, for a log that must not lose any change.
      *
      * @param sink receives the changes in order; called outside of any lock
+     * @return the subscription; close it to stop the calls
      */
     Subscription onLocalEvent(Consumer<? super LocalEvent> sink);
 
@@ -107,7 +110,7 @@ public sealed interface ReplicaExchange permits Replica {
      * peer would read one of them wrongly, its {@link Reaction#refusals} name the class; send it no data then.
      *
      * <p>Replicas that exchange {@linkplain Replica#digest digests} do this by themselves, and so does a GossipNode. Call it only if you send
-     * the message to each new peer before any data. Replicas of 0.1.0 and 0.2.0 refuse it.
+     * the message to each new peer before any data.
      *
      * @return the message for the {@link Replica#receive} of a peer
      */
@@ -118,8 +121,8 @@ public sealed interface ReplicaExchange permits Replica {
      * are visible, so it misses an event number that was used for two different changes. Each call reads the next 20,000 elements or so; a
      * GossipNode sends one with every 16th digest while nothing changes. A difference is {@linkplain #onDivergence reported and repaired}.
      *
-     * @return the message for the {@link Replica#receive} of any peer, which ignores it unless it has the same version; empty while this
-     * replica is catching up
+     * @return the message for the {@link Replica#receive} of any peer, which ignores it unless it has the same version vector; empty while
+     *     this replica is catching up
      */
     Optional<byte[]> audit();
 
@@ -129,18 +132,19 @@ public sealed interface ReplicaExchange permits Replica {
      * ReplicaStats#refused}.
      *
      * <p>A report arrives with the peer's replies, its {@link #deltasSince} or its export. Each peer's refusal of the same changes is passed on once.
-     * Peers before 0.3.0 report nothing.
      *
      * @param listener receives the object, and an exception of the type with which the peer refused it; called outside of any lock
+     * @return the subscription; close it to stop the calls
      */
     Subscription onRefusedByPeer(Consumer<? super Refusal> listener);
 
     /**
-     * Calls a listener when a peer has seen the same events as this replica but has different content. This indicates a fault, such as an
-     * identity that was reused after its state was lost. Both replicas are notified. One of them then reissues all that differs under new
-     * events, so that what was visible on one side is visible on both; see docs/internals/sync-protocol.md.
+     * Calls a listener when a peer has seen the same events as this replica but has different content. This indicates a fault, such as a
+     * replica ID that was reused after its state was lost. Both replicas are notified. One of them then reissues all that differs under new
+     * events, so that what was visible on one side is visible on both.
      *
      * @param listener receives the alarm; called outside of any lock; exceptions are counted and have no other effect
+     * @return the subscription; close it to stop the calls
      */
     Subscription onDivergence(Consumer<? super Divergence> listener);
 
@@ -196,6 +200,7 @@ public sealed interface ReplicaExchange permits Replica {
      *
      * <p>This method only waits, and sends no request. It holds no lock, but a listener that waits blocks the other listeners.
      *
+     * @param token the {@link #readToken} of this or another replica
      * @param timeout how long to wait; zero or less only checks
      * @return whether the events arrived in time; if not, reads may return older data
      * @throws InterruptedException if the thread was interrupted
@@ -207,8 +212,8 @@ public sealed interface ReplicaExchange permits Replica {
     CompletableFuture<Boolean> awaitAsync(ReadToken token, Duration timeout);
 
     /**
-     * Waits until this replica has seen all events of a version, such as that of a peer or of an {@link ObjectChange}. Otherwise like {@link
-     * #await(ReadToken, Duration)}.
+     * Waits until this replica has seen all events of a version vector, such as that of a peer or of an {@link ObjectChange}. Otherwise
+     * like {@link #await(ReadToken, Duration)}.
      *
      * @param version the {@link Replica#version} of the other replica
      * @param timeout how long to wait; zero or less only checks

@@ -16,6 +16,15 @@ import org.crdt4j.set.ReadableSet;
  * with {@link Replica#removeWinsSet}, and the newest with {@link Replica#lastWriterWinsSet}. With {@link Replica#twoPhaseSet}, a removed
  * element can never be added again. Thread-safe.
  *
+ * <!-- snippet: javadoc-ReplicatedSet -->
+ * <pre>{@code
+ * ReplicatedSet<String> tags = replica.set("tags");
+ * tags.add("new");
+ * Set<String> before = tags.snapshot(); // stays [new]
+ * tags.remove("new");
+ * boolean isNew = tags.contains("new"); // false
+ * }</pre>
+ *
  * @param <E> the elements; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  */
 public final class ReplicatedSet<E> extends SetHandle<E> {

@@ -3,7 +3,11 @@ package org.crdt4j.set;
 
 import java.util.Set;
 
-/** The queries that all sets share, state-based or operation-based. */
+/**
+ * The queries that all sets share, state-based or operation-based.
+ *
+ * @param <E> the elements
+ */
 public interface ReadableSet<E> {
 
     /** Returns whether an element is in the set. */

@@ -25,8 +25,19 @@ final class SnippetsTest {
             Path.of("../checks/android/src/test/kotlin/com/example/shopping/model"));
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
 
-    /* The Javadoc of packages that contains code. */
+    /* The packages and classes whose opening comment has an example. */
     private static final List<String> JAVADOC = List.of(
+            "crdt-core/src/main/java/org/crdt4j/codec/Codec.java",
+            "crdt-core/src/main/java/org/crdt4j/counter/PnCounter.java",
+            "crdt-core/src/main/java/org/crdt4j/map/LastWriterWinsMap.java",
+            "crdt-core/src/main/java/org/crdt4j/op/OpReplica.java",
+            "crdt-core/src/main/java/org/crdt4j/replica/Replica.java",
+            "crdt-core/src/main/java/org/crdt4j/replica/ReplicaBuilder.java",
+            "crdt-core/src/main/java/org/crdt4j/replica/ReplicatedCounter.java",
+            "crdt-core/src/main/java/org/crdt4j/replica/ReplicatedMap.java",
+            "crdt-core/src/main/java/org/crdt4j/replica/ReplicatedPnCounter.java",
+            "crdt-core/src/main/java/org/crdt4j/replica/ReplicatedSet.java",
+            "crdt-core/src/main/java/org/crdt4j/set/AddWinsSet.java",
             "crdt-core/src/main/java/org/crdt4j/replica/package-info.java",
             "crdt-net/src/main/java/org/crdt4j/net/node/package-info.java",
             "tools/crdt-testkit/src/main/java/org/crdt4j/testkit/package-info.java");
