@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Adds one Javadoc of all published Java modules to the site, with their packages grouped by Maven artifact.
+// It reads them from the class path, since the modules for Android and Spring Boot have no descriptor.
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { filesBelow, read, repository, site, target, write } from './files.js';
+
+const run = (program, ...parameters) => execFileSync(program, parameters, { cwd: repository, stdio: 'inherit' });
+
+/** Returns the packages that a module exports to everyone, or all its packages if it has no descriptor. */
+function publicPackages(sources) {
+  if (fs.existsSync(`${sources}/module-info.java`)) {
+    return [...read(`${sources}/module-info.java`).matchAll(/^\s*exports ([\w.]+);/gm)].map(([, name]) => name);
+  }
+  return filesBelow(sources, 'package-info.java').map(file => path.dirname(file).replaceAll('/', '.'));
+}
+
+const pom = read(`${repository}/pom.xml`);
+const title = `crdt4j ${pom.match(/<version>(.*?)</)[1]}`;
+const modules = [...pom.split('</modules>')[0].matchAll(/<module>(.*?)</g)].map(([, module]) => module)
+  .filter(module => fs.existsSync(`${repository}/${module}/src/main/java`));
+
+// Maven compiles nothing here. It copies the dependencies, and the sources with each @InternalApi hidden.
+run('mvn', '-B', '-q', '-pl', modules.join(), '-Dquickly', '-Dbuild.folder=target/for-site', '-Dmaven.main.skip',
+  '-Dmaven.javadoc.skip=false', '-DincludeScope=compile', '-DexcludeGroupIds=org.crdt4j', '-T1',
+  `-DoutputDirectory=${target}/jars`, 'prepare-package', 'org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies');
+
+const groups = [];
+const overviews = [];
+for (const module of modules) {
+  const sources = `${repository}/${module}/target/for-site/javadoc-sources`;
+  fs.cpSync(`${sources}/org`, `${target}/sources/org`, { recursive: true });
+  const packages = publicPackages(sources);
+  groups.push('-group', path.basename(module), packages.join(':'), ...packages);
+  const overview = `${repository}/${module}/src/main/javadoc/overview.html`;
+  if (fs.existsSync(overview)) {
+    // Each overview becomes a section with the name of its module, and without its own main heading.
+    const body = read(overview).match(/<body>([^]*)<\/body>/)[1].replace(/<h1.*<\/h1>/, '');
+    overviews.push(`<h1>${path.basename(module)}</h1>${body}`);
+  }
+}
+write(`${target}/overview.html`, `<html><body><p>The <a href="#all-packages-table">packages of all modules</a> are at the end
+of this page.</p>${overviews.join('')}</body></html>`);
+
+run(process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/javadoc` : 'javadoc', '-J-XX:+UseSerialGC', '-J-XX:TieredStopAtLevel=1',
+  '-quiet', '-notimestamp', '-encoding', 'UTF-8', '-Xdoclint:reference', '--release', '17', '-d', `${site}/api`,
+  '-windowtitle', title, '-doctitle', title, '-overview', `${target}/overview.html`,
+  '-header', '<a href="{@docRoot}/../docs/index.html">Manual</a>', '-sourcepath', `${target}/sources`,
+  '-classpath', filesBelow(`${target}/jars`, '.jar').map(jar => `${target}/jars/${jar}`).join(path.delimiter), ...groups);
+
+// The style sheet of JDK 17 and 21 imports a font that Javadoc does not write.
+const style = `${site}/api/stylesheet.css`;
+if (fs.existsSync(style)) write(style, read(style).replace(/@import url\('resources\/fonts\/dejavu.css'\);/, ''));
+// JDK 17 gives the section of the constants another anchor than its own link names.
+const constants = `${site}/api/constant-values.html`;
+write(constants, read(constants).replace(/ id="[\w.]+"(>\s*<h2 title="([\w.]+)")/g, ' id="$2"$1'));

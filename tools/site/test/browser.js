@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads the built site in Chromium, at the widths of a desktop and a phone, and writes target/screenshots.
+import assert from 'node:assert/strict';
+import { execSync } from 'node:child_process';
+import { after, test } from 'node:test';
+import { chromium } from 'playwright-core';
+import { filesBelow, repository, target } from '../files.js';
+import { serve } from '../serve.js';
+
+const SCREENS = { desktop: { width: 1366, height: 900 }, phone: { width: 390, height: 844 } };
+const PAGES = { readme: '', manual: 'docs/', tutorial: 'docs/tutorial.html', types: 'docs/types/' };
+
+const browser = await chromium.launch({ executablePath: execSync('command -v chromium', { encoding: 'utf8' }).trim() });
+const { server, url } = await serve();
+after(async () => {
+  await browser.close();
+  server.close();
+});
+
+/** Declares a test that also fails if a script fails, a file is missing, or a page asks another host. */
+function visit(screen, name, steps) {
+  test(`${screen}: ${name}`, async context => {
+    const page = await browser.newPage({ viewport: SCREENS[screen], reducedMotion: 'reduce' });
+    context.after(() => page.close());
+    page.setDefaultTimeout(120_000);
+    const faults = [];
+    page.on('pageerror', error => faults.push(error.message));
+    page.on('console', message => message.type() === 'error' && faults.push(`${message.text()} ${message.location().url}`));
+    await page.route(asked => !asked.href.startsWith(url), route => {
+      faults.push(`The page asks for ${route.request().url()}`);
+      return route.abort();
+    });
+    await steps(page, picture => page.screenshot({ path: `${target}/screenshots/${screen}-${picture}.png` }));
+    // The browser itself asks for an icon on the pages of the Javadoc.
+    assert.deepEqual(faults.filter(fault => !fault.endsWith('/favicon.ico')), []);
+  });
+}
+
+/** Opens a page of the manual, and waits until its buttons work. */
+async function open(page, path) {
+  await page.goto(url + path);
+  await page.waitForFunction(() => document.querySelector('#app').__vue_app__);
+}
+
+for (const screen of Object.keys(SCREENS)) {
+  visit(screen, 'pages fit the screen', async (page, screenshot) => {
+    for (const [name, path] of Object.entries(PAGES)) {
+      await open(page, path);
+      await screenshot(name);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), SCREENS[screen].width, name);
+    }
+  });
+
+  visit(screen, 'a search for "OR-set" finds the sets first', async (page, screenshot) => {
+    await open(page, '');
+    await page.click('#local-search button');
+    await page.fill('#localsearch-input', 'OR-set');
+    const first = page.locator('a.result').first();
+    const link = await first.getAttribute('href');
+    await screenshot('search');
+    assert.match(link, /docs\/types\/sets\.html/);
+    await first.click();
+    await page.waitForSelector('h1#sets');
+    await screenshot('sets');
+  });
+}
+
+visit('phone', 'the menu has four sections with every page of the manual', async (page, screenshot) => {
+  await open(page, 'docs/');
+  await page.click('button.menu');
+  await screenshot('menu');
+  assert.deepEqual(await page.locator('.VPSidebar h2').allTextContents(), ['Library', 'Late events', 'Extensions', 'Internals']);
+  const links = await page.locator('.VPSidebar a').evaluateAll(all => all.map(link => link.href));
+  const pages = filesBelow(`${repository}/docs`, '.md').map(file => file.replace('README.md', '').replace(/\.md$/, '.html'));
+  assert.deepEqual(pages.filter(file => !links.includes(`${url}docs/${file}`)), []);
+});
+
+visit('desktop', 'the Javadoc has a search, and leads back to the manual', async (page, screenshot) => {
+  await open(page, '');
+  await page.getByRole('link', { name: 'Javadoc', exact: true }).last().click();
+  await page.waitForURL(`${url}api/index.html`);
+  await screenshot('javadoc');
+  await page.click('#search-input');
+  await page.keyboard.type('AddWinsSet');
+  await page.locator('.ui-autocomplete li', { hasText: /\bAddWinsSet/ }).first().click();
+  await page.waitForURL(/set\/AddWinsSet\.html/);
+  await screenshot('javadoc-class');
+  await page.getByRole('link', { name: 'Manual', exact: true }).click();
+  await page.waitForSelector('.VPSidebar');
+});
