@@ -56,8 +56,7 @@ summarize() {
     if ((${#times[@]} > 0)); then
         printf '\nThe time of each stage, in minutes:\n'
         printf '  %s\n' "${times[@]}" "$(minutes $SECONDS) in all"
-        printf '\nThe 30 slowest test classes:\n'
-        slowest_classes || true
+        slowest_classes | awk 'NR == 1 { print "\nThe 30 slowest test classes:" } { print }' || true
     fi
     rm -f "$started"
 }
