@@ -18,7 +18,7 @@ public class CountSales {
         kafka.put("group.id", "sold"); // the same at all instances, and used by nothing else
 
         try (KafkaObjects shop =
-                KafkaObjects.builder("shop", kafka).instance("pod-1").open()) {
+                KafkaObjects.builder("shop", kafka).instance("pod-1").open()) { // another name at each instance
             var sold = shop.operations("sold", OpCounterMap.<String>type());
             try (var sales = TopicReader.open(kafka, "sales", sold)) {
                 while (sold.read(counts -> counts.get("tea")) < 3) { // a service polls until it stops

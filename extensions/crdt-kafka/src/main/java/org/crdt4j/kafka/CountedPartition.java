@@ -17,6 +17,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.op.SourcePartition;
 import org.crdt4j.replica.ReplicatedOperations;
@@ -36,7 +37,7 @@ final class CountedPartition<T, O> {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** The object's position is not between the first offset and the end of the partition. */
-    private record Outside(long position, long first, long end, long since) {}
+    private record Outside(long position, long first, long end, long firstWaiting, long since) {}
 
     final TopicPartition log;
     private final Consumer<byte[], byte[]> consumer;
@@ -177,9 +178,13 @@ final class CountedPartition<T, O> {
         /* The order matters: whoever has counted a record that is deleted by now has stored a start before. */
         long first = Objects.requireNonNull(
                 consumer.beginningOffsets(List.of(log), GroupOffsets.REQUEST).get(log));
-        start = offsets.agreeOnStart(log, first, object.position(source));
-        if (object.position(source) == 0) {
+        start = offsets.agreeOnStart(log, Math.min(first, firstWaiting()), object.position(source));
+        if (object.position(source) == 0 && start > 0) {
             object.skip(source, 0, start);
+            LOGGER.log(
+                    Level.INFO,
+                    "'" + object.name() + "' counts " + source + " from offset " + start
+                            + " on, since Kafka had deleted the earlier records when the group first read that partition");
         }
         long position = object.position(source);
         long end = Objects.requireNonNull(
@@ -193,7 +198,7 @@ final class CountedPartition<T, O> {
             return;
         }
         Outside before = outside;
-        outside = new Outside(position, first, end, before == null ? ticker.getAsLong() : before.since);
+        outside = new Outside(position, first, end, firstWaiting(), before == null ? ticker.getAsLong() : before.since);
         retryAt = ticker.getAsLong() + RETRY_NANOS;
         if (before == null) {
             LOGGER.log(
@@ -201,6 +206,13 @@ final class CountedPartition<T, O> {
                     problem(outside)
                             + ". The reader waits 30 s for other replicas, and then throws an exception with the remedy");
         }
+    }
+
+    /* Events that an earlier consumer has accepted behind a hole may be the only copies of deleted records. */
+    private long firstWaiting() {
+        CausalContext missing = object.missing();
+        int index = missing.origins().indexOf(source.origin());
+        return index < 0 ? Long.MAX_VALUE : missing.intervals(index)[1]; // a dot is its offset plus 1
     }
 
     private String problem(Outside found) {
@@ -214,8 +226,15 @@ final class CountedPartition<T, O> {
         if (found.position > found.end) {
             return "If the topic was created again, count it in a new object with a new group.id";
         }
-        return "To give them up, stop all readers, wait until all replicas have that position, and call skip(new SourcePartition(\""
-                + log.topic() + "\", " + log.partition() + "), " + found.position + ", " + found.first
+        String waiting = found.firstWaiting < found.first
+                ? "The object has some of them as waiting events, which the following call drops. To count them, replace it by"
+                        + " skip(partition, position, position + 1) for as long as the position is below " + found.first
+                        + ". "
+                : "";
+        return waiting
+                + "To give the records up, stop all readers, wait until all replicas return that position(...), and call"
+                + " skip(new SourcePartition(\"" + log.topic() + "\", " + log.partition() + "), " + found.position
+                + ", " + found.first
                 + ") of the object at one replica. To count only the remaining records, use a new object and a new group.id";
     }
 }

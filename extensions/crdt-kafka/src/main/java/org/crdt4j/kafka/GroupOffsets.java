@@ -40,7 +40,7 @@ final class GroupOffsets {
     /**
      * Returns the offset before which no replica has counted anything. If counting began without this group's start, only 0 is certain.
      *
-     * @param first the beginning of the partition
+     * @param first the first offset of which the partition has a record or the object a waiting event
      * @param position the position of the object
      */
     long agreeOnStart(TopicPartition log, long first, long position) {

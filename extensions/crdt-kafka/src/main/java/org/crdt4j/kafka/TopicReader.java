@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * read again, and a record that two instances read counts once. The group's offsets show the lag, and resetting them does not move a reader.
  *
  * <p>All readers of an object need the same {@code group.id}, which nothing else may use for that topic. The count begins with the oldest record
- * that the topic has when the group first reads it. A gossip node has to {@code awaitData} before it polls: <b>if the group is new or has
+ * that a partition has when the group first reads it. A gossip node has to {@code awaitData} before it polls: <b>if the group is new or has
  * expired, a node without the earlier counts chooses a second start, and counts can be lost</b>.
  *
  * @param <T> the counter or counter map
@@ -181,12 +181,23 @@ public final class TopicReader<T, O> implements AutoCloseable {
             try {
                 partition.afterFetch(records.records(partition.log), ends.get(partition.log), changeOf);
             } catch (Exception failure) { // a function in Kotlin may throw a checked one
-                first = first == null ? failure : first;
+                first = first == null ? failure : combined(first, failure);
             }
         }
         if (first != null) {
             TopicReader.<RuntimeException>rethrow(first);
         }
+    }
+
+    /* Retention usually overtakes several partitions, and one stop of the readers should be enough to repair them all. */
+    private static Exception combined(Exception first, Exception second) {
+        return isDataMissing(first) && isDataMissing(second)
+                ? new KafkaObjectsException(Reason.DATA_MISSING, first.getMessage() + ".\n" + second.getMessage())
+                : first;
+    }
+
+    private static boolean isDataMissing(Exception failure) {
+        return failure instanceof KafkaObjectsException known && known.reason() == Reason.DATA_MISSING;
     }
 
     @SuppressWarnings("unchecked") // the cast is erased, so a checked exception passes unchanged

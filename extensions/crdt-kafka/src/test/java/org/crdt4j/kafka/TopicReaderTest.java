@@ -106,6 +106,47 @@ final class TopicReaderTest {
     }
 
     @Test
+    void waitingEventsWhoseRecordsAreDeleted_countAtTheStart() {
+        for (long offset = 700; offset < 703; offset++) {
+            troubled.append("1");
+            sold.accept(new SourceId("sales", 0, offset), Instant.ofEpochSecond(9), counter -> counter.increment(1));
+        }
+        troubled.append("10");
+        troubled.first = 702;
+        assertEquals("", pollFor(10));
+        assertEquals(13L, sold.value());
+    }
+
+    @Test
+    void waitingEventsWhoseRecordsAreDeleted_areKeptByTheRemedy() {
+        for (long offset : List.of(0L, 2L, 4L)) {
+            healthy.append("1");
+            healthy.end++;
+            sold.accept(new SourceId("sales", 1, offset), Instant.ofEpochSecond(9), counter -> counter.increment(1));
+        }
+        healthy.append("10");
+        healthy.first = 6;
+        assertTrue(pollFor(40).contains("position, position + 1) for as long as the position is below 6"));
+        for (long position = 1; position < 6; position = sold.position(healthy.source())) {
+            sold.skip(healthy.source(), position, position + 1);
+        }
+        assertEquals("", pollFor(10));
+        assertEquals(13L, sold.value());
+    }
+
+    @Test
+    void deletedRecordsOfTwoPartitions_areNamedTogether() {
+        pollFor(2);
+        for (Partition partition : topic.partitions) {
+            partition.append("1");
+            partition.first++;
+        }
+        pollFor(40);
+        String message = pollFor(1);
+        assertTrue(message.contains("0), 700, 701)") && message.contains("1), 0, 1)"), message);
+    }
+
+    @Test
     void wrongCalls_areRefusedWithoutABroker() {
         Properties kafka = new Properties();
         assertThrows(IllegalArgumentException.class, () -> TopicReader.open(kafka, "sales", sold));
