@@ -69,8 +69,8 @@ final class LostDataCheck {
         String cause = "the outbox has letters, but the directory "
                 + settings.directory().toAbsolutePath() + " has no orders and no stock";
         if (isSingle()) {
-            refusal = cause + ". Give the node its earlier directory or a backup. If both are lost, start once with"
-                    + " anew=true, and send the stock and the events of the open orders again";
+            refusal = cause + ". Give the node its earlier directory or a backup. If both are lost, first put the"
+                    + " stock and the events of the open orders into the inbox, and then start once with anew=true";
             if (hasLoggedWaiting) { // the start is over, so no caller gets an exception
                 LOGGER.log(Level.ERROR, refusal);
             }
