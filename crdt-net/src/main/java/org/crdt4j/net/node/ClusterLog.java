@@ -89,7 +89,8 @@ final class ClusterLog implements NodeListener {
             toldAlone = true;
             logger.log(
                     Level.WARNING,
-                    "{0}: no peer for {1} s; no answer from {2}: {3}. Check that the seeds name running nodes at the ports"
+                    "{0}: no peer for {1} s; no answer from {2}: {3}. That is expected while the other nodes restart."
+                            + " Otherwise check that the seeds name running nodes at the ports"
                             + " of their gossip, and that the firewall admits this node",
                     name,
                     TimeUnit.NANOSECONDS.toSeconds(now.getAsLong() - aloneSince),
