@@ -170,7 +170,7 @@ final class DeploymentMistakesTest {
             skipped.set(TimeUnit.SECONDS.toNanos(10));
             balancer.accept().close();
             assertTrue(
-                    log.await("eu: no peer for", "balancer:7400: the connection ended", "Check that the seeds"),
+                    log.await("eu: no peer for", "balancer:7400: the connection ended", "check that the seeds"),
                     log::toString);
         }
     }

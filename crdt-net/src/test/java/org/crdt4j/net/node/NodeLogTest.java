@@ -157,7 +157,8 @@ final class NodeLogTest {
         log.linked(ReplicaId.of(2), "asia");
         assertEquals(
                 List.of(
-                        "WARNING shop: no peer for 10 s; no answer from 10.0.0.1:7400: Connection refused. Check that the seeds name"
+                        "WARNING shop: no peer for 10 s; no answer from 10.0.0.1:7400: Connection refused. That is expected while"
+                                + " the other nodes restart. Otherwise check that the seeds name"
                                 + " running nodes at the ports of their gossip, and that the firewall admits this node",
                         "INFO shop: linked with a first peer, us"),
                 lines);
