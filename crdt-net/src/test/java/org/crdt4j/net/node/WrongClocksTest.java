@@ -148,7 +148,13 @@ final class WrongClocksTest extends LiveNodes {
         record(eu.replica());
         GossipNode us = node("us", eu);
         GossipNode slow = node("slow", eu, us);
-        upkeep(slow);
+        // A node knows that it is behind only when both peers have reported their time.
+        try (CapturedLog log = new CapturedLog()) {
+            long end = System.nanoTime() + TIMEOUT.toNanos();
+            do {
+                upkeep(slow);
+            } while (log.with("slow: the clock", "behind").isEmpty() && System.nanoTime() < end);
+        }
         assertEquals(Arrival.REPEATED, drivers(slow.replica()).put("driver", "old", START.minus(YEAR)));
         elapsed = DAY.multipliedBy(3);
         upkeep(eu);
