@@ -175,7 +175,7 @@ final class CountedPartition<T, O> {
     }
 
     private void begin() {
-        /* The order matters: whoever has counted a record that is deleted by now has stored a start before. */
+        /* The order matters: a reader stores a start before it counts a record that may be deleted by now. */
         long first = Objects.requireNonNull(
                 consumer.beginningOffsets(List.of(log), GroupOffsets.REQUEST).get(log));
         start = offsets.agreeOnStart(log, Math.min(first, firstWaiting()), object.position(source));

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Finds variables that nobody has replaced in the value of a property. Spring binds such a variable as ordinary text. */
+/** Finds unresolved variables in the value of a property. Spring binds such a variable as ordinary text. */
 final class Placeholders {
 
     /* A random secret may have a dollar sign and braces, so only the characters of a property's name count. */

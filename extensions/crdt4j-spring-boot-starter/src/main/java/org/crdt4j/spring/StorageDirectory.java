@@ -99,7 +99,7 @@ final class StorageDirectory {
                 : "and move " + FILES + " to " + target;
     }
 
-    /* Somebody has set the missing variable, but has not moved the data. */
+    /* The operator has set the missing variable, but has not moved the data. */
     private static void warnOfStorageLeftBehind(Path directory, Environment environment) {
         String unresolved = unresolvedText(environment).replaceFirst("^file:", "");
         try {
