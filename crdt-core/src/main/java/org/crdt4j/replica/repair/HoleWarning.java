@@ -36,7 +36,7 @@ public final class HoleWarning implements Upkeep {
     /* This also runs at each tick of a node and each call of expire, so the warning needs no further event. */
     @Override
     public void afterWrite() {
-        long now = state.objects().mayHavePendingOperations() ? state.settings().monotonicNanos() : checkedAt;
+        long now = state.settings().monotonicNanos();
         if (now - checkedAt < INTERVAL_NANOS) {
             return;
         }
