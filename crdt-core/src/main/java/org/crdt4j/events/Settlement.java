@@ -96,10 +96,20 @@ record Settlement(EventTable table, Instant decideBefore, Instant foldBefore, bo
         for (Movement movement : past) {
             ship(rows, movement.key(), movement.booking()); // it may have come since the served orders were chosen
             if (movement.time().equals(movement.booking().end())) {
-                rows.remove(movement.key());
+                remove(rows, movement.key(), movement.booking());
             }
         }
         return past.size();
+    }
+
+    /* A done shipment goes in the same update as its order. If a peer removed it, that change could reach a third
+     * replica before this one does, which would then find an order without a shipment and ship it again. */
+    private static void remove(EventTable.Rows rows, String key, Booking booking) {
+        rows.remove(key);
+        Shipment shipment = booking.isOrder() ? rows.get(Shipment.key(key), Shipment.LAYOUT) : null;
+        if (shipment != null && shipment.isDone()) {
+            rows.remove(Shipment.key(key));
+        }
     }
 
     /** Drops the old bookings that are in no ledger, and the old shipments. */
