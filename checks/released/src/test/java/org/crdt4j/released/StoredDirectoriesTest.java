@@ -92,6 +92,12 @@ final class StoredDirectoriesTest {
                 "0.10.0-killed",
                 "0.10.0-torn",
                 "0.10.0-pieces",
+                "1.0.0-clean",
+                "1.0.0-crashed",
+                "1.0.0-generations",
+                "1.0.0-killed",
+                "1.0.0-torn",
+                "1.0.0-pieces",
                 "0.3.0-compacted",
                 "0.4.0-compacted",
                 "0.5.0-compacted",
@@ -99,7 +105,8 @@ final class StoredDirectoriesTest {
                 "0.7.0-compacted",
                 "0.8.0-compacted",
                 "0.9.0-compacted",
-                "0.10.0-compacted"
+                "0.10.0-compacted",
+                "1.0.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);
