@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -118,6 +120,26 @@ class DamagedStorageTest {
             }
         }
         assertTrue(refused[0] > 1_000, () -> "refused " + refused[0]);
+    }
+
+    /* The storage is read without a limit for messages, so only the bytes that it has may decide what is allocated. */
+    @Test
+    @Tag("slow")
+    void hugeLength_allocatesLittle() {
+        byte[] gigabyte = {(byte) 0x80, (byte) 0x80, (byte) 0x80, (byte) 0x80, 4};
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        for (int part = -1; part < storage.records.size(); part++) {
+            byte[] intact = part < 0 ? storage.snapshot : storage.records.get(part);
+            for (int at = 0; at + gigabyte.length <= intact.length; at++) {
+                SpoilableStorage spoilt = storage.copy();
+                byte[] bytes = part < 0 ? spoilt.snapshot : spoilt.records.get(part);
+                System.arraycopy(gigabyte, 0, bytes, at, gigabyte.length);
+                String what = "byte " + at + " of part " + part;
+                long before = threads.getCurrentThreadAllocatedBytes();
+                openOrRefuse(spoilt, new int[1], what);
+                assertTrue(threads.getCurrentThreadAllocatedBytes() - before < 16 << 20, what);
+            }
+        }
     }
 
     private static void openOrRefuse(SpoilableStorage spoilt, int[] refused, String what) {
