@@ -96,6 +96,48 @@ class CountStoreTest {
     }
 
     @Test
+    void entryOfANewReplica_takesItsPlaceAmongTheOthers() {
+        List<Entry> all = new ArrayList<>();
+        for (int replica = 1; replica <= 4; replica++) {
+            all.add(new Entry(ReplicaId.of(replica), replica, 10 + replica, 20 + replica, 5 + replica, replica));
+        }
+        for (Entry added : all) {
+            List<Entry> others = new ArrayList<>(all);
+            others.remove(added);
+            CountStore before = CountStore.of(others);
+            assertEquals(CountStore.of(all), before.with(added));
+            assertEquals(others, before.entries());
+        }
+    }
+
+    @Test
+    void joinOfOneEntry_dropsOnlyTheOthersThatItsSenderHasSeen() {
+        CountStore mine = CountStore.of(List.of(COUNTED_ONCE, RESET_BETWEEN));
+        Entry later = new Entry(DUBLIN, 3, 4, 6, 0, 0);
+        CausalContext sawAll = later.context().join(CausalContext.ofInterval(MADRID, 1, 4));
+        JoinScope unaware = new JoinScope(CausalContext.of(mine), later.context(), null);
+        JoinScope aware = new JoinScope(CausalContext.of(mine), sawAll, null);
+
+        assertEquals(
+                List.of(later, RESET_BETWEEN),
+                mine.join(CountStore.of(later), unaware).entries());
+        assertEquals(List.of(later), mine.join(CountStore.of(later), aware).entries());
+        assertEquals(List.of(COUNTED_ONCE, RESET_BETWEEN), mine.entries());
+    }
+
+    @Test
+    void joinOfOneEntry_requestsMending_ifItsSenderHasForgottenAnotherReset() {
+        CountStore mine = CountStore.of(RESET_BETWEEN);
+        CausalContext theirs = COUNTED_ONCE.context().join(CausalContext.ofInterval(MADRID, 1, 2));
+        JoinScope scope = new JoinScope(CausalContext.of(mine), theirs, null);
+        scope.offerMending();
+        scope.declareForgotten();
+
+        assertEquals(mine.with(COUNTED_ONCE), mine.join(CountStore.of(COUNTED_ONCE), scope));
+        assertTrue(scope.isMendingRequested());
+    }
+
+    @Test
     void dots_areBirthAndLatestEvent_eachOnce() {
         CountStore store = CountStore.of(COUNTED_ONCE).with(RESET_BETWEEN);
         assertEquals(List.of("1:3", "2:1", "2:4"), told(store::forEachDot));
