@@ -15,8 +15,9 @@ final class Help {
           --readme         measures and prints the table of the README, in about two minutes; stores nothing
           --page           measures and rewrites the pages on performance, in ten minutes or more; the parts for --only:
                            updates, objects, nodes, libraries, cache, spaces, clients, editors, and those that are
-                           measured only if they are named: memory, plain, events, upkeep, writes, confirmed (about a
-                           minute each), operations, documents, received, members (two), service (three), checkout,
+                           measured only if they are named: bulk, sketch, small, records (half a minute each at most),
+                           start, memory, plain, events, upkeep, writes, confirmed (about a minute each),
+                           operations, documents, received, members (two), service (three), checkout,
                            keystrokes (five), and restart (one), which opens what checkout has stored
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size

@@ -22,6 +22,11 @@ enum PagePart {
     SERVICE(Section.SERVICE),
     EVENTS(Section.EVENTS),
     UPKEEP(Section.UPKEEP),
+    BULK(Section.BULK),
+    SKETCH(Section.SKETCH),
+    SMALL(Section.SMALL_OBJECTS),
+    RECORDS(Section.RECORDS),
+    START(Section.START),
     CHECKOUT(Section.CHECKOUT),
     RESTART(Section.RESTART),
     DOCUMENTS(Section.DOCUMENTS),
@@ -69,6 +74,11 @@ enum PagePart {
                     SERVICE,
                     EVENTS,
                     UPKEEP,
+                    BULK,
+                    SKETCH,
+                    SMALL,
+                    RECORDS,
+                    START,
                     CHECKOUT,
                     RESTART,
                     DOCUMENTS,
@@ -110,6 +120,11 @@ enum PagePart {
             case OPERATIONS -> List.of(Probe.MESSAGES);
             case MEMORY -> List.of(Probe.ELEMENTS);
             case UPKEEP -> List.of(Probe.UPKEEP);
+            case BULK -> List.of(Probe.BULK);
+            case SKETCH -> List.of(Probe.SKETCH);
+            case SMALL -> List.of(Probe.SMALL);
+            case RECORDS -> List.of(Probe.RECORDS);
+            case START -> List.of(Probe.START);
             case CHECKOUT -> List.of(Probe.checkout(1_000), Probe.checkout(10_000));
             case RESTART -> List.of(Probe.restart(1_000), Probe.restart(10_000));
             case DOCUMENTS -> List.of(Probe.DOCUMENTS);

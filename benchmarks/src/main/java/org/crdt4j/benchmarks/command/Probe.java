@@ -12,6 +12,11 @@ import org.crdt4j.benchmarks.documents.DocumentsProbe;
 import org.crdt4j.benchmarks.editors.EditorsProbe;
 import org.crdt4j.benchmarks.editors.KeystrokesProbe;
 import org.crdt4j.benchmarks.events.UpkeepProbe;
+import org.crdt4j.benchmarks.everyday.BulkProbe;
+import org.crdt4j.benchmarks.everyday.RecordsProbe;
+import org.crdt4j.benchmarks.everyday.SketchProbe;
+import org.crdt4j.benchmarks.everyday.SmallObjectsProbe;
+import org.crdt4j.benchmarks.everyday.StartProbe;
 import org.crdt4j.benchmarks.network.ClusterProbe;
 import org.crdt4j.benchmarks.network.ConfirmProbe;
 import org.crdt4j.benchmarks.network.PairProbe;
@@ -81,6 +86,21 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
 
     /** The upkeep of a fleet, and the first read of a feed. */
     static final Probe UPKEEP = new Probe("upkeep and first reads", UpkeepProbe.class.getName(), List.of(), 50);
+
+    /** One write of many record keys. */
+    static final Probe BULK = new Probe("bulk writes", BulkProbe.class.getName(), List.of(), 27);
+
+    /** A distinct count beside that of Apache DataSketches. */
+    static final Probe SKETCH = new Probe("sketches", SketchProbe.class.getName(), List.of(), 22);
+
+    /** The heap of small plain objects. */
+    static final Probe SMALL = new Probe("heap of small objects", SmallObjectsProbe.class.getName(), List.of(), 4);
+
+    /** Records as documents and as the values of a map. */
+    static final Probe RECORDS = new Probe("records", RecordsProbe.class.getName(), List.of(), 25);
+
+    /** The first calls in a new JVM. */
+    static final Probe START = new Probe("cold starts", StartProbe.class.getName(), List.of(), 50);
 
     /** Writes that wait for a peer. */
     static final Probe CONFIRMED = new Probe("confirmed writes", ConfirmProbe.class.getName(), List.of(), 50);

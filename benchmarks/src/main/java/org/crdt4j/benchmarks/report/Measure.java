@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.report;
 
+import static org.crdt4j.benchmarks.report.Section.BULK;
 import static org.crdt4j.benchmarks.report.Section.CACHE;
 import static org.crdt4j.benchmarks.report.Section.CHANGES;
 import static org.crdt4j.benchmarks.report.Section.CHECKOUT;
@@ -21,11 +22,15 @@ import static org.crdt4j.benchmarks.report.Section.OPERATIONS;
 import static org.crdt4j.benchmarks.report.Section.PAIR;
 import static org.crdt4j.benchmarks.report.Section.PLAIN;
 import static org.crdt4j.benchmarks.report.Section.RECEIVED;
+import static org.crdt4j.benchmarks.report.Section.RECORDS;
 import static org.crdt4j.benchmarks.report.Section.REPLICAS;
 import static org.crdt4j.benchmarks.report.Section.RESTART;
 import static org.crdt4j.benchmarks.report.Section.SERVICE;
 import static org.crdt4j.benchmarks.report.Section.SIMULATED;
+import static org.crdt4j.benchmarks.report.Section.SKETCH;
+import static org.crdt4j.benchmarks.report.Section.SMALL_OBJECTS;
 import static org.crdt4j.benchmarks.report.Section.SPACES;
+import static org.crdt4j.benchmarks.report.Section.START;
 import static org.crdt4j.benchmarks.report.Section.STORAGE;
 import static org.crdt4j.benchmarks.report.Section.TEXT;
 import static org.crdt4j.benchmarks.report.Section.TREE;
@@ -378,6 +383,25 @@ public enum Measure {
     SESSION_MERGE(DOCUMENTS, "documents", "load the text, merge a late edit and read it", "session-merge"),
     MOVED_TREE_BYTES(DOCUMENTS, "documents", "bytes of the saved tree", "moved-tree-bytes"),
     MOVED_TREE_LOAD(DOCUMENTS, "documents", "load the tree and move a node", "moved-tree-load"),
+
+    BULK_PUT(BULK, "bulk", "putAll of N record keys", "bulk-put"),
+    BULK_PUT_REPORTED(BULK, "bulk", "the same with a listener", "bulk-put-reported"),
+
+    SKETCH_NUMBER(SKETCH, "sketch", "add a number", "sketch-number"),
+    SKETCH_STRING(SKETCH, "sketch", "add a string", "sketch-string"),
+
+    PLAIN_COUNTER_HEAP(SMALL_OBJECTS, "small", "heap of a counter", "plain-counter-heap"),
+    PLAIN_SET_HEAP(SMALL_OBJECTS, "small", "heap of a set of five", "plain-set-heap"),
+    PLAIN_MAP_HEAP(SMALL_OBJECTS, "small", "heap of a map of ten", "plain-map-heap"),
+
+    RECORD_HEAP(RECORDS, "records", "heap of a record", "record-heap"),
+    RECORD_CHANGE(RECORDS, "records", "change one field", "record-change"),
+
+    START_FLOOR(START, "start", "add to a HashSet", "start-floor"),
+    START_ADD(START, "start", "add to a plain set", "start-add"),
+    START_SAVE(START, "start", "add, save and load", "start-save"),
+    START_WRITE(START, "start", "write to a replica", "start-write"),
+    START_SYNC(START, "start", "two nodes exchange a write", "start-sync"),
 
     CACHE_HIT(CACHE, "cache", "a hit", "CacheHit.ours"),
     CACHE_PLAIN(CACHE, "cache", "a hit in Caffeine", "CacheHit.caffeine"),

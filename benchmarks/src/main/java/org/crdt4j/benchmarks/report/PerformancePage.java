@@ -28,8 +28,10 @@ public final class PerformancePage {
     private static final Pattern CELL = Pattern.compile("(\\w+)(?: ([A-Z]\\w*))?(?: (\\d+))?( /s)?");
     private static final MathContext PRECISION = new MathContext(2);
 
-    /* Plain code does less work, and KRYO is this library in the Kryo of an application. */
-    private static final List<String> NO_RIVALS = List.of(Comparison.FLOOR, "PAUSING_FLOOR", "KRYO");
+    /* Plain code does less work, and the last three are this library: in the Kryo of an application, with documents, and with an archive
+     * of classes. */
+    private static final List<String> NO_RIVALS =
+            List.of(Comparison.FLOOR, "PAUSING_FLOOR", "KRYO", "DOCUMENT", "ARCHIVE");
 
     /**
      * A figure that the page shows.

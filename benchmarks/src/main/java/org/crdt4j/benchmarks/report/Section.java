@@ -63,6 +63,16 @@ public enum Section {
     WRITES(Kind.PAGE, "One of N writes a second, at both nodes"),
     /** Texts and trees beside those of Loro and Yjs. */
     DOCUMENTS(Kind.PAGE, "A text or a tree after N edits"),
+    /** One write of many entries. */
+    BULK(Kind.PAGE, "A bulk write of N record keys"),
+    /** A distinct count beside that of Apache DataSketches. */
+    SKETCH(Kind.PAGE, "An element of a sketch"),
+    /** The heap of small plain objects. */
+    SMALL_OBJECTS(Kind.PAGE, "A small plain object"),
+    /** A record as a document and as the value of a map. */
+    RECORDS(Kind.PAGE, "A record"),
+    /** The first calls in a new JVM. */
+    START(Kind.PAGE, "A cold start"),
     /** The cache of the Spring Boot starter. */
     CACHE(Kind.PAGE, "A cache hit"),
     /** Our server for Yjs beside those of npm. */

@@ -9,8 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -123,8 +129,24 @@ public final class SuiteResult {
     }
 
     private String source() {
-        return distinct(Run::machine) + "; JDK " + distinct(Run::jdk) + "; commit " + distinct(Run::commit) + "; "
+        return distinct(Run::machine) + "; JDK " + distinct(Run::jdk) + "; commit " + commits() + "; "
                 + distinct(Run::date);
+    }
+
+    /* Names the parts that were measured at each commit, except for the commit that has the most. */
+    private String commits() {
+        Map<String, Set<String>> parts = new LinkedHashMap<>();
+        for (Run run : runs) {
+            parts.computeIfAbsent(run.commit(), commit -> new LinkedHashSet<>()).add("`" + run.only() + "`");
+        }
+        String usual = Collections.max(
+                parts.keySet(), Comparator.comparing(commit -> parts.get(commit).size()));
+        parts.remove(usual);
+        return parts.isEmpty()
+                ? usual
+                : parts.entrySet().stream()
+                        .map(other -> other.getKey() + " for " + String.join(", ", other.getValue()))
+                        .collect(Collectors.joining("; ", usual + " (exceptions by [part](#method): ", ")"));
     }
 
     /** Formats the result for {@link #read}. */

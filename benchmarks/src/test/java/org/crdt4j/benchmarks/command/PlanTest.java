@@ -131,6 +131,11 @@ class PlanTest {
                             && part != PagePart.MEMBERS
                             && part != PagePart.EVENTS
                             && part != PagePart.UPKEEP
+                            && part != PagePart.BULK
+                            && part != PagePart.SKETCH
+                            && part != PagePart.SMALL
+                            && part != PagePart.RECORDS
+                            && part != PagePart.START
                             && part != PagePart.WRITES
                             && part != PagePart.DOCUMENTS
                             && part != PagePart.SERVICE,

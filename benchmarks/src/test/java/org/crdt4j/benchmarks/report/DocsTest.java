@@ -104,6 +104,27 @@ class DocsTest {
     }
 
     @Test
+    void origin_namesThePartsThatWereMeasuredAtAnotherCommit() {
+        SuiteResult result = SuiteResult.of(part("bulk", "bulk-put", "aaa"))
+                .updatedBy(part("sketch", "sketch-number", "bbb"))
+                .updatedBy(part("start", "start-add", "bbb"))
+                .updatedBy(part("records", "record-change", "ccc"));
+
+        assertEquals(
+                "1 ns 1 ns 1 ns 1 ns; a machine; JDK 17;"
+                        + " commit bbb (exceptions by [part](#method): aaa for `bulk`; ccc for `records`); 2026-01-02",
+                new PerformancePage("{{BULK_PUT}} {{SKETCH_NUMBER}} {{START_ADD}} {{RECORD_CHANGE}}; {{origin}}")
+                        .render(result));
+    }
+
+    private static Run part(String name, String measure, String commit) {
+        Results results = ReportTest.run("""
+                [{"measure": "%s", "size": 0, "contender": "OURS", "nanoseconds": 1}]
+                """.formatted(measure)).results();
+        return new Run(Section.Kind.PAGE, "full", name, commit, "2026-01-02", "a machine", "17", List.of(), results);
+    }
+
+    @Test
     void thisLibraryInKryo_isNotBold() {
         SuiteResult result = SuiteResult.of(ReportTest.run("""
                 [{"measure": "cluster-bytes", "size": 0, "contender": "OURS", "bytes": 86},
