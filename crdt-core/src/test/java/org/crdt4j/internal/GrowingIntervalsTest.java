@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,56 @@ class GrowingIntervalsTest {
             intervals = Intervals.union(intervals, new long[] {number, number});
         }
         assertArrayEquals(intervals, set.after(1));
+    }
+
+    /* So many intervals that insertions are set aside, and set aside again among those. */
+    @Property(tries = 3)
+    void manyIntervalsInAnyOrder_areThoseOfASet(@ForAll long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        BitSet model = new BitSet();
+        model.set(0, 2);
+        int prefix = 1;
+        GrowingIntervals set = new GrowingIntervals(new long[] {1, 1}, 2);
+        for (int step = 1; step <= 40_000; step++) {
+            int low = prefix + 2 + random.nextInt(60_000);
+            int high = low + random.nextInt(3);
+            assertEquals(model.nextClearBit(low) <= high, set.add(low, high));
+            model.set(low, high + 1);
+            assertAnswers(model, set, prefix + 1 + random.nextInt(60_000), random.nextInt(12));
+            if (step % 500 == 0) {
+                model.set(prefix, prefix + 20);
+                prefix = (int) set.takeNextTo(prefix + 19);
+                assertEquals(model.nextClearBit(1) - 1, prefix);
+                assertEquals(model.length() - 1, set.max());
+                assertArrayEquals(intervalsOf(model), set.after(prefix));
+            }
+        }
+    }
+
+    private static void assertAnswers(BitSet model, GrowingIntervals set, int low, int more) {
+        int high = low + more;
+        assertEquals(model.nextClearBit(low) > high, set.containsAll(low, high));
+        int end = (int) set.alikeUntil(low, high);
+        assertTrue(low <= end && end <= high);
+        assertEquals(model.get(low) ? end - low + 1 : 0, model.get(low, end + 1).cardinality());
+    }
+
+    private static long[] intervalsOf(BitSet model) {
+        LongStream.Builder bounds = LongStream.builder();
+        for (int low = 1; low > 0; low = model.nextSetBit(model.nextClearBit(low))) {
+            bounds.add(low).add(model.nextClearBit(low) - 1);
+        }
+        return bounds.build().toArray();
+    }
+
+    @Test
+    void prefixOfAllNumbers_takesThoseThatAreSetAside() {
+        GrowingIntervals set = new GrowingIntervals(Long.MAX_VALUE, Long.MAX_VALUE);
+        for (long number = 40_000; number > 2; number -= 2) {
+            set.add(number, number);
+        }
+        assertEquals(Long.MAX_VALUE, set.takeNextTo(Long.MAX_VALUE));
+        assertTrue(set.isEmpty());
     }
 
     @Test
