@@ -10,6 +10,7 @@ import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.internal.Sets;
 
 /**
  * Everything that a {@link SourceConsumer} has to store, as one value. It includes the positions in the log, so they always match the
@@ -30,7 +31,7 @@ public record SourceState<O, S extends Delta<S>>(
         Objects.requireNonNull(state, "state");
         Objects.requireNonNull(delivery, "delivery");
         Objects.requireNonNull(window, "window");
-        starts = Map.copyOf(starts);
+        starts = Sets.copyOf(starts);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,6 +110,18 @@ class CollectionHandlesTest {
     void entriesOfWhichOneCannotBeSent_areAllRefused() {
         ReplicatedMap<String, Object> map = replica.map("map");
         assertThrows(IllegalArgumentException.class, () -> map.putAll(Map.of("a", 1, "b", new Thread())));
+        assertTrue(map.isEmpty());
+    }
+
+    @Test
+    void entriesOfWhichOneIsNull_areAllRefused() {
+        ReplicatedMap<String, Integer> map = replica.map("map");
+        Map<String, Integer> entries = new LinkedHashMap<>(Map.of("a", 1));
+        entries.put("b", null);
+        assertThrows(NullPointerException.class, () -> map.putAll(entries));
+        entries.put("b", 2);
+        entries.put(null, 3);
+        assertThrows(NullPointerException.class, () -> map.putAll(entries));
         assertTrue(map.isEmpty());
     }
 
