@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BuiltinCostsTest {
 
     private static final Map<String, List<CostLaws<?>>> LAWS = BuiltinCosts.all();
+    private static final Map<String, BulkCosts<?>> BULK_LAWS = BuiltinBulkCosts.all();
 
     private static final Pattern BOUND = Pattern.compile("O\\(([^)]+)\\)");
     private static final Pattern SMALL_TERM = Pattern.compile("1|log n|(log )?replicas|concurrent \\w+|hashes|depth");
@@ -41,6 +42,25 @@ class BuiltinCostsTest {
     @MethodSource("chosen")
     void operationCostsWhatItChanges(String type) {
         assertAll(LAWS.get(type).stream().map(laws -> laws::check));
+    }
+
+    static Stream<String> chosenWithKeys() {
+        return chosen().filter(BULK_LAWS::containsKey);
+    }
+
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+    @MethodSource("chosenWithKeys")
+    void changeOfAllElementsIsLinear(String type) {
+        BULK_LAWS.get(type).check();
+    }
+
+    @Test
+    void everySetAndMapHasAChangeOfAllElements() {
+        List<String> missing = LAWS.keySet().stream()
+                .filter(name -> name.matches(".*-(set|map)\\b.*") && !BULK_LAWS.containsKey(name))
+                .toList();
+        assertEquals(List.of(), missing, "BuiltinBulkCosts has to say how all elements of these types change");
+        assertTrue(LAWS.keySet().containsAll(BULK_LAWS.keySet()), "a law with another name would not run");
     }
 
     @Test
