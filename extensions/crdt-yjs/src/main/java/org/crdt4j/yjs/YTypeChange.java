@@ -4,6 +4,7 @@ package org.crdt4j.yjs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +35,8 @@ public record YTypeChange(
         Objects.requireNonNull(text, "text");
         splices = List.copyOf(splices);
         entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
-        removed = Set.copyOf(removed);
+        /* Set.copyOf takes quadratic time for the dense hash codes of short keys. The list refuses null. */
+        removed = Collections.unmodifiableSet(new LinkedHashSet<>(List.copyOf(removed)));
     }
 
     /**
