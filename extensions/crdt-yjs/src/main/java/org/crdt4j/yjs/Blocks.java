@@ -6,13 +6,19 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An index of the positions in a sequence: adjacent items form blocks, which know the number of visible elements in them. */
+/**
+ * An index of the positions in a sequence. Adjacent items form blocks, and the blocks are the leaves of a B-tree whose nodes know the number
+ * of visible elements below them. So a lookup takes O(log n) wherever the last one was. Nodes are split when they are full, and removed when
+ * they are empty.
+ */
 final class Blocks {
 
-    private final int most;
-    private @Nullable Block head;
+    private static final int MAX_CHILDREN = 16;
 
-    /* the block of the last lookup, and its start index */
+    private final int most;
+    private @Nullable BlockNode root;
+
+    /* Typing stays in one block, so this keeps the block of the last lookup and its start index until another block changes. */
     private @Nullable Block near;
     private int nearStart;
 
@@ -25,11 +31,10 @@ final class Blocks {
         for (Item item = branch.start; item != null; item = item.right) {
             if (last == null || last.items == most / 2) {
                 Block block = new Block(this, item);
-                block.previous = last;
                 if (last == null) {
-                    head = block;
+                    root = block;
                 } else {
-                    last.next = block;
+                    insertAfter(last, block);
                 }
                 last = block;
             }
@@ -38,17 +43,15 @@ final class Blocks {
         }
     }
 
-    private Block head() {
-        return Objects.requireNonNull(head);
-    }
-
     private static Block blockOf(Item item) {
         return Objects.requireNonNull(item.block);
     }
 
-    /** Invalidates the last lookup, since remote edits may have changed the elements before its block. */
-    void forget() {
-        near = null;
+    /** Records that the number of visible elements in a block changes. */
+    void resized(Block block) {
+        if (block != near) {
+            near = null;
+        }
     }
 
     void added(Item item) {
@@ -60,8 +63,7 @@ final class Blocks {
             block.first = item;
         } else {
             block = new Block(this, item);
-            head = block;
-            near = null;
+            root = block;
         }
         item.block = block;
         block.count(item, 1);
@@ -76,16 +78,42 @@ final class Blocks {
             item = Objects.requireNonNull(item.right);
         }
         Block second = new Block(this, item);
-        second.previous = block;
-        second.next = block.next;
-        if (block.next != null) {
-            block.next.previous = second;
-        }
-        block.next = second;
+        insertAfter(block, second);
         for (Item moved = item; moved != null && moved.block == block; moved = moved.right) {
             block.count(moved, -1);
             moved.block = second;
             second.count(moved, 1);
+        }
+    }
+
+    private void insertAfter(BlockNode node, BlockNode next) {
+        BlockGroup group = node.parent;
+        if (group == null) {
+            group = new BlockGroup();
+            group.insert(0, node);
+            root = group;
+        }
+        group.insert(group.children.indexOf(node) + 1, next);
+        if (group.children.size() > Math.min(most, MAX_CHILDREN)) {
+            BlockGroup second = new BlockGroup();
+            insertAfter(group, second);
+            while (second.children.size() < group.children.size() - 1) {
+                BlockNode moved = group.children.get(group.children.size() - 1);
+                group.remove(moved);
+                second.insert(0, moved);
+            }
+        }
+    }
+
+    private void removeEmpty(BlockNode node) {
+        BlockGroup group = node.parent;
+        if (group == null) {
+            root = null;
+            return;
+        }
+        group.remove(node);
+        if (group.children.isEmpty()) {
+            removeEmpty(group);
         }
     }
 
@@ -103,9 +131,9 @@ final class Blocks {
     void deleted(Item item) {
         Block block = blockOf(item);
         if (item.kind == Item.FORMAT) {
-            block.countMark(-1);
+            block.add(0, -1);
         } else if (item.isCountable()) {
-            block.visible -= item.length;
+            block.add(-item.length, 0);
         }
     }
 
@@ -114,20 +142,10 @@ final class Blocks {
         Block block = blockOf(item);
         block.count(item, -1);
         item.block = null;
-        near = null;
-        if (block.items > 0) {
-            if (block.first == item) {
-                block.first = Objects.requireNonNull(item.right);
-            }
-            return;
-        }
-        if (block.previous == null) {
-            head = block.next;
-        } else {
-            block.previous.next = block.next;
-        }
-        if (block.next != null) {
-            block.next.previous = block.previous;
+        if (block.items == 0) {
+            removeEmpty(block);
+        } else if (block.first == item) {
+            block.first = Objects.requireNonNull(item.right);
         }
     }
 
@@ -135,22 +153,12 @@ final class Blocks {
     void merged(Item left, Item right) {
         Block from = blockOf(right);
         Block to = blockOf(left);
-        int length = right.visible();
         from.items--;
-        from.visible -= length;
-        to.visible += length;
         if (from != to) {
-            if (near == from) {
-                nearStart += length;
-            }
+            from.add(-right.visible(), 0);
+            to.add(right.visible(), 0);
             if (from.items == 0) {
-                from.previous().next = from.next;
-                if (from.next != null) {
-                    from.next.previous = from.previous;
-                }
-                if (near == from) {
-                    near = null;
-                }
+                removeEmpty(from);
             } else if (from.first == right) {
                 from.first = Objects.requireNonNull(right.right);
             }
@@ -160,23 +168,11 @@ final class Blocks {
 
     /** Returns the visible element before an index between 1 and the length of the sequence. */
     Place before(int index) {
-        Block block = near;
+        if (near == null || index <= nearStart || index > nearStart + near.visible) {
+            findBlockBefore(index);
+        }
+        Item item = Objects.requireNonNull(near).first;
         int start = nearStart;
-        if (block == null) {
-            block = head();
-            start = 0;
-        }
-        while (start >= index) {
-            block = block.previous();
-            start -= block.visible;
-        }
-        while (start + block.visible < index) {
-            start += block.visible;
-            block = block.next();
-        }
-        near = block;
-        nearStart = start;
-        Item item = block.first;
         while (start + item.visible() < index) {
             start += item.visible();
             item = Objects.requireNonNull(item.right);
@@ -184,11 +180,25 @@ final class Blocks {
         return new Place(item, index - start);
     }
 
+    private void findBlockBefore(int index) {
+        BlockNode node = Objects.requireNonNull(root);
+        int start = 0;
+        while (node instanceof BlockGroup group) {
+            node = group.children.get(0);
+            for (int next = 1; start + node.visible < index; next++) {
+                start += node.visible;
+                node = group.children.get(next);
+            }
+        }
+        near = (Block) node;
+        nearStart = start;
+    }
+
     /** Returns the index of the first element of an item; for an invisible item, the index of the next visible element. */
     int indexOf(Item item) {
         int at = 0;
-        for (Block block = head(); block != item.block; block = block.next()) {
-            at += block.visible;
+        for (BlockNode node = blockOf(item); node.parent != null; node = node.parent) {
+            at += node.parent.visibleBefore(node);
         }
         for (Item other = blockOf(item).first; other != item; other = Objects.requireNonNull(other.right)) {
             at += other.visible();
@@ -203,10 +213,8 @@ final class Blocks {
             return all;
         }
         Block last = blockOf(item);
-        for (Block block = head(); block != last; block = block.next()) {
-            if (block.marks > 0) {
-                block.attributes().forEach((name, value) -> Marks.set(all, name, value));
-            }
+        if (last.parent != null) {
+            last.parent.applyMarksBefore(last, all);
         }
         for (Item each = last.first; ; each = Objects.requireNonNull(each.right)) {
             if (each.isActiveMark()) {
@@ -220,27 +228,39 @@ final class Blocks {
 
     /** Compares the totals with the items, for tests: a wrong position would not show as a difference between replicas. */
     void check(Branch branch) {
-        int at = 0;
-        Item item = branch.start;
-        for (Block block = head; block != null; block = block.next) {
-            int visible = 0;
+        Item rest = root == null ? branch.start : check(root, branch.start);
+        int visible = root == null ? 0 : root.visible;
+        if (rest != null || visible != branch.length) {
+            throw new IllegalStateException("blocks of " + visible + " visible elements, not " + branch.length);
+        }
+    }
+
+    /* Checks a node that has to begin with an item, and returns the item after it. */
+    private static @Nullable Item check(BlockNode node, @Nullable Item start) {
+        Item item = start;
+        int visible = 0;
+        int marks = 0;
+        boolean isLinked = true;
+        if (node instanceof BlockGroup group) {
+            for (BlockNode child : group.children) {
+                item = check(child, item);
+                visible += child.visible;
+                marks += child.marks;
+                isLinked &= child.parent == group;
+            }
+        } else if (node instanceof Block block) {
             int items = 0;
-            if ((block == near && nearStart != at) || block.first != item) {
-                throw new IllegalStateException("a block starts elsewhere");
-            }
-            while (item != null && item.block == block) {
+            for (; item != null && item.block == block; item = item.right) {
                 visible += item.visible();
+                marks += item.isActiveMark() ? 1 : 0;
                 items++;
-                item = item.right;
             }
-            if (visible != block.visible || items != block.items) {
-                throw new IllegalStateException("a block has " + items + " items with " + visible
-                        + " visible elements, not " + block.items + " with " + block.visible);
-            }
-            at += visible;
+            isLinked = block.first == start && block.items == items;
         }
-        if (item != null || at != branch.length) {
-            throw new IllegalStateException("blocks of " + at + " visible elements, not " + branch.length);
+        if (!isLinked || visible != node.visible || marks != node.marks) {
+            throw new IllegalStateException("a node of the blocks has " + visible + " visible elements and " + marks
+                    + " marks, and counts " + node.visible + " and " + node.marks + (isLinked ? "" : " elsewhere"));
         }
+        return item;
     }
 }

@@ -24,7 +24,6 @@ final class Editing {
     Item cutAt(int index) {
         Blocks blocks = branch.blocks();
         if (index == 0) {
-            blocks.forget();
             return null;
         }
         Blocks.Place place = blocks.before(index);

@@ -104,10 +104,7 @@ final class Placing {
         last.length += item.length;
         last.parent().length += item.length;
         if (last.block != null) {
-            last.block.visible += item.length;
-            if (store.transaction.isRemote) {
-                last.block.blocks.forget();
-            }
+            last.block.add(item.length, 0);
         }
         return true;
     }
@@ -141,9 +138,6 @@ final class Placing {
         if (item.key == null) {
             parent.length += item.visible();
             if (parent.blocks != null) {
-                if (transaction.isRemote) {
-                    parent.blocks.forget();
-                }
                 parent.blocks.added(item);
             }
         }

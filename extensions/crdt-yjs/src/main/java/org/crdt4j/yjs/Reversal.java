@@ -49,7 +49,6 @@ final class Reversal {
             if (item.kind == Item.TYPE) {
                 types.add(item);
             } else {
-                forgetPosition(item.parent); // the deleted item may be before the place of the last edit
                 store.delete(client, clock, end);
             }
             clock = end;
@@ -59,19 +58,12 @@ final class Reversal {
     /* What is left in a shared type was written by others, and keeps it and the types around it. */
     private void deleteIfEmpty(Item type, Set<Item> written) {
         for (Item item = type; item != null && written.contains(item) && isEmpty(item); item = item.parent().item) {
-            forgetPosition(item.parent);
             store.delete(item.client, item.clock, item.end());
         }
     }
 
     private static boolean isEmpty(Item type) {
         return !type.deleted && type.branch().isEmpty();
-    }
-
-    private static void forgetPosition(@Nullable Branch branch) {
-        if (branch != null && branch.blocks != null) {
-            branch.blocks.forget();
-        }
     }
 
     private @Nullable Place placeOf(Removed removed) {
@@ -114,7 +106,6 @@ final class Reversal {
         int clock = self.end();
         Item written = place.left;
         if (removed.key() == null) {
-            forgetPosition(branch);
             written = editing.insertAfter(place.left, removed.kind(), part.end() - part.clock(), content);
         } else if (isFree(branch, removed.key())) {
             editing.set(removed.key(), removed.kind(), content);

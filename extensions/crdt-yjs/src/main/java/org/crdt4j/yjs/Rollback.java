@@ -90,7 +90,6 @@ final class Rollback {
     private static void count(Item item, int sign) {
         if (item.block != null) {
             item.block.count(item, sign);
-            item.block.blocks.forget();
         }
     }
 }

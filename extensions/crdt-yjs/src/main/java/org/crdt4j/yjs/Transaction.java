@@ -87,11 +87,7 @@ final class Transaction {
             item.parent().length -= item.visible();
         }
         if (item.block != null) {
-            Blocks blocks = item.block.blocks;
-            if (isRemote) {
-                blocks.forget();
-            }
-            blocks.deleted(item);
+            item.block.blocks.deleted(item);
         }
         item.deleted = true;
         noteDeleted(item);
