@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Compactor implements Runnable {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final String CLASSIC = "classic";
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -61,6 +58,7 @@ final class Compactor implements Runnable {
     private final TopicLayout layout;
     private final StateWriter writer;
     private final Rules rules;
+    private final Warnings warnings;
     private final Set<Integer> owned = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Progress> progressByPartition = new ConcurrentHashMap<>();
     private final Semaphore stop = new Semaphore(0);
@@ -81,7 +79,8 @@ final class Compactor implements Runnable {
      */
     private record Progress(long next, long at, long notBefore, boolean isLate) {}
 
-    Compactor(Clients clients, TopicLayout layout, StateWriter writer, Rules rules, String protocol) {
+    Compactor(Clients clients, TopicLayout layout, StateWriter writer, Rules rules, String protocol, Warnings warnings) {
+        this.warnings = warnings;
         this.clients = clients;
         this.layout = layout;
         this.writer = writer;
@@ -109,8 +108,8 @@ final class Compactor implements Runnable {
                 if (lacksProtocol(failure) && !protocol.equals(CLASSIC)) {
                     protocol = CLASSIC;
                 } else {
-                    logFailure(
-                            "the group " + group()
+                    logFailure("joining the group",
+ "the group " + group()
                                     + " cannot be used, so this instance writes the states of all shards",
                             failure);
                     workAlone();
@@ -246,7 +245,7 @@ final class Compactor implements Runnable {
         try {
             return tails.findLong(markers, ends);
         } catch (RuntimeException failure) {
-            logFailure("the changes of " + layout.name() + " cannot be counted now", failure);
+            logFailure("counting changes", "the changes of " + layout.name() + " cannot be counted now", failure);
             return Set.of();
         }
     }
@@ -256,7 +255,7 @@ final class Compactor implements Runnable {
             ends.putAll(clients.reading(reader -> reader.endOffsets(logs)));
             return true;
         } catch (RuntimeException failure) {
-            logFailure("the states of " + layout.name() + " cannot be written now: the topic cannot be read", failure);
+            logFailure("reading ends", "the states of " + layout.name() + " cannot be written now: the topic cannot be read", failure);
             return false;
         }
     }
@@ -281,7 +280,7 @@ final class Compactor implements Runnable {
             boolean isLate = marker.isCopy() || marker.next() < young;
             return new Progress(marker.next(), now, now, isLate);
         } catch (RuntimeException failure) { // it must not hold up the other partitions
-            logFailure("the states of partition " + partition + " cannot be read", failure);
+            logFailure("reading states", "the states of partition " + partition + " cannot be read", failure);
             return new Progress(0, now, now + RETRY_NANOS, true);
         }
     }
@@ -296,7 +295,7 @@ final class Compactor implements Runnable {
             }
         } catch (InterruptedException interruption) { // only close() ends this thread
         } catch (Exception | OutOfMemoryError failure) {
-            logFailure("the states of partition " + partition + " cannot be written now", failure);
+            logFailure("writing states", "the states of partition " + partition + " cannot be written now", failure);
         }
         long now = System.nanoTime();
         boolean hasMoved = next != before.next;
@@ -308,9 +307,10 @@ final class Compactor implements Runnable {
                 .getOrDefault(partition, 0L);
     }
 
-    private void logFailure(String problem, Throwable failure) {
-        if (Long.bitCount(failures.incrementAndGet()) == 1 && !closed) {
-            LOGGER.log(Level.WARNING, problem + " (" + failures + " times so far)", failure);
+    private void logFailure(String kind, String problem, Throwable failure) {
+        failures.incrementAndGet();
+        if (!closed) {
+            warnings.warn(kind, problem, failure);
         }
     }
 }

@@ -25,12 +25,14 @@ final class Follower implements Runnable {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final Duration POLL = Duration.ofMillis(500);
+    private static final long OUTAGE_SECONDS = 10;
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Clients clients;
     private final TopicLayout layout;
     private final Supplier<List<Shard>> open;
     private final Contact contact;
+    private final Warnings warnings;
     private final Consumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Shard> followed = new HashMap<>();
     private final Semaphore changed = new Semaphore(0);
@@ -41,7 +43,8 @@ final class Follower implements Runnable {
     /* for tests, in which this thread sleeps for longer than changes are kept */
     volatile Runnable beforePoll = () -> {};
 
-    Follower(Clients clients, TopicLayout layout, Supplier<List<Shard>> open, Contact contact) {
+    Follower(Clients clients, TopicLayout layout, Supplier<List<Shard>> open, Contact contact, Warnings warnings) {
+        this.warnings = warnings;
         this.contact = contact;
         this.clients = clients;
         this.layout = layout;
@@ -66,7 +69,7 @@ final class Follower implements Runnable {
         while (!closed) {
             try {
                 updateAssignment();
-                contact.probe(followed.keySet());
+                checkContact();
                 if (followed.isEmpty()) {
                     awaitChange();
                 } else {
@@ -74,14 +77,27 @@ final class Follower implements Runnable {
                 }
             } catch (WakeupException woken) { // to update the assignment
             } catch (RuntimeException failure) { // this thread must survive, or all shards stall
-                LOGGER.log(
-                        Level.WARNING,
+                warnings.warn(
+                        "following",
                         "changes of " + layout.changes() + " cannot be read now, and are tried again",
                         failure);
                 awaitChange();
             }
         }
         Clients.close(consumer, Duration.ZERO);
+    }
+
+    /* Kafka's clients repeat their requests without end, so nothing else would report an outage. */
+    private void checkContact() {
+        contact.probe(followed.keySet());
+        long silence = contact.unreachableFor().toSeconds();
+        if (silence >= OUTAGE_SECONDS) {
+            warnings.warn(
+                    "outage",
+                    "'" + layout.name() + "' has had no answer from a broker for " + silence + " s, so changes may stay"
+                            + " unconfirmed and shards may be out of date: check that the brokers run",
+                    null);
+        }
     }
 
     /* Waits at most one poll interval. */

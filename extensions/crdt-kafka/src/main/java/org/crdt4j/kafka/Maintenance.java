@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,7 +12,6 @@ import org.crdt4j.spaces.cache.LifeCycle;
  */
 final class Maintenance implements Runnable {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final long PAUSE_MILLIS = 200;
     private static final long EXPIRE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -22,6 +19,7 @@ final class Maintenance implements Runnable {
 
     private final Shards shards;
     private final BundleWriter writer;
+    private final Warnings warnings;
     private final Runnable closeIdleClients;
     private final boolean hadEarlierProcess;
     private volatile boolean closed;
@@ -29,10 +27,10 @@ final class Maintenance implements Runnable {
     private long expiredAt = System.nanoTime();
     private long forgottenAt = System.nanoTime();
     private long collectedAt = System.nanoTime();
-    private boolean failing;
     final AtomicLong bundles = new AtomicLong();
 
-    Maintenance(Shards shards, BundleWriter writer, Runnable closeIdleClients, boolean hadEarlierProcess) {
+    Maintenance(Shards shards, BundleWriter writer, Runnable closeIdleClients, boolean hadEarlierProcess, Warnings warnings) {
+        this.warnings = warnings;
         this.hadEarlierProcess = hadEarlierProcess;
         this.shards = shards;
         this.writer = writer;
@@ -107,13 +105,11 @@ final class Maintenance implements Runnable {
     private boolean attempt(String problem, Runnable task) {
         try {
             task.run();
-            failing = false;
             return true;
         } catch (RuntimeException failure) {
-            if (!failing && !closed) {
-                LOGGER.log(Level.WARNING, problem + " now; it is tried again", failure);
+            if (!closed) {
+                warnings.warn(problem, problem + " now; it is tried again", failure);
             }
-            failing = true;
             return false;
         }
     }

@@ -33,7 +33,7 @@ final class MissingChanges {
             this.partition = partition;
             replica = HostSettings.copy(builder.replica(layout.name() + "-" + partition))
                     .open();
-            inbox = new Inbox(partition, replica, message -> {}, this);
+            inbox = new Inbox(partition, replica, message -> {}, this, new Warnings(System::nanoTime));
         }
 
         @Override
