@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +13,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
@@ -130,6 +132,28 @@ final class SharedClusterTest {
                     .get();
         }
         storeWithSnapshot(140);
+    }
+
+    /* The broker delays this client for longer than a request may take. */
+    @Test
+    void singleChangesAreWrittenAndRead_underQuotasThatOutlastTheTimeoutOfARequest() throws Exception {
+        kafka.put("client.id", name);
+        try (Admin admin = Admin.create(kafka)) {
+            ClientQuotaEntity client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, name));
+            List<ClientQuotaAlteration.Op> rates = List.of(
+                    new ClientQuotaAlteration.Op("producer_byte_rate", 20_000.0),
+                    new ClientQuotaAlteration.Op("consumer_byte_rate", 60_000.0));
+            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(client, rates))).all().get();
+        }
+        Random random = new Random(1);
+        List<byte[]> photos = Stream.generate(() -> new byte[200_000]).limit(3).toList();
+        photos.forEach(random::nextBytes);
+        try (KafkaObjects objects = SharedBroker.builder(name, kafka).shards(1).open()) {
+            objects.confirm(() -> photos.forEach(objects.<byte[]>list("photos")::add)).get(3, TimeUnit.MINUTES);
+        }
+        try (KafkaObjects objects = SharedBroker.builder(name, kafka).shards(1).open()) {
+            assertArrayEquals(photos.toArray(), objects.<byte[]>list("photos").snapshot().toArray());
+        }
     }
 
     @Test
