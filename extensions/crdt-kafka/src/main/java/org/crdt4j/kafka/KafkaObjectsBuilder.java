@@ -211,7 +211,8 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets the timeout for brokers, 30 seconds by default. Changes of open shards never wait for brokers.
+     * Sets the timeout for brokers, 30 seconds by default. Changes of open shards never wait for brokers. It also limits the wait for
+     * memory to open a shard, but while other shards do make room, a queue of such calls can take longer.
      *
      * @param newPatience the time
      */

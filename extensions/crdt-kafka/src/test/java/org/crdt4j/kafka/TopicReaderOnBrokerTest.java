@@ -3,12 +3,25 @@ package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.crdt4j.replica.Subscription;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -41,8 +54,9 @@ final class TopicReaderOnBrokerTest {
     private final String topic = SharedBroker.name();
     private final Properties kafka = SharedBroker.properties();
     private final Admin admin = Admin.create(kafka);
+    private final Replica replica = Replica.builder(topic).open();
     private final ReplicatedOperations<OpGrowOnlyCounter, OpPnCounter.Add, ?> sold =
-            Replica.builder(topic).open().operations("sold", OpGrowOnlyCounter.type());
+            replica.operations("sold", OpGrowOnlyCounter.type());
 
     @AfterEach
     void closeAdmin() {
@@ -163,6 +177,123 @@ final class TopicReaderOnBrokerTest {
                 assertThrows(KafkaObjectsException.class, this::open).reason());
     }
 
+    private void sell(int records) {
+        try (Producer<String, String> till = new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer())) {
+            for (int sale = 0; sale < records; sale++) {
+                Future<?> unused = till.send(new ProducerRecord<>(topic, sale % 2, null, "tea"));
+            }
+        }
+    }
+
+    @Test
+    void topicThatWasCreatedAgain_isNamedWithItsId_andBothWaysOnEndTheWarning() throws Exception {
+        create("delete");
+        sell(10);
+        try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader = open()) {
+            pollUntil(reader, () -> sold.value().equals(10L) && sold.position(TopicIdentity.noteOf(topic, topic)) > 0);
+        }
+        admin.deleteTopics(List.of(topic)).all().get();
+        Await.until(() -> !admin.listTopics().names().toCompletionStage().toCompletableFuture().join().contains(topic));
+        Uuid id = admin.createTopics(List.of(new NewTopic(topic, 2, (short) 1))).topicId(topic).get();
+        sell(12);
+        try (Logged log = new Logged("the topic " + topic + " has the ID " + id)) {
+            try (var asACopy = TopicReader.open(kafka, topic, topic, sold)) {
+                readUpTo(asACopy, 6);
+            }
+            assertEquals(List.of(), log.lines());
+            try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader = open()) {
+                pollUntil(reader, () -> !log.lines().isEmpty() && sold.value().equals(12L));
+            }
+            kafka.put("group.id", topic + " again");
+            try (var renamed = TopicReader.open(kafka, topic, "second", sold)) {
+                pollUntil(renamed, () -> sold.value().equals(24L));
+            }
+            assertEquals(1, log.lines().size());
+        }
+    }
+
+    private static void pollUntil(TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader, BooleanSupplier condition) {
+        Await.until(() -> {
+            reader.poll(Duration.ofMillis(100), record -> OpGrowOnlyCounter::increment);
+            return condition.getAsBoolean();
+        });
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void groupOfTheApplication_isRefused_andItsConsumerGetsEveryRecord(String protocol) throws Exception {
+        create("delete");
+        kafka.putAll(Map.of("group.id", topic, "group.protocol", protocol, "auto.offset.reset", "earliest", "enable.auto.commit", "false"));
+        AtomicInteger sent = new AtomicInteger(10);
+        Set<String> received = new HashSet<>();
+        sell(10);
+        try (Consumer<String, String> own = new KafkaConsumer<>(kafka, new StringDeserializer(), new StringDeserializer())) {
+            own.subscribe(List.of(topic));
+            BooleanSupplier hasAll = () -> {
+                own.poll(Duration.ofMillis(100)).forEach(each -> received.add(each.partition() + "/" + each.offset()));
+                own.commitAsync();
+                return received.size() == sent.get();
+            };
+            Await.until(hasAll);
+            own.commitSync();
+            try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader = open()) {
+                KafkaObjectsException refusal = assertThrows(KafkaObjectsException.class, () -> pollUntil(reader, () -> {
+                    sell(2);
+                    sent.addAndGet(2);
+                    boolean unused = hasAll.getAsBoolean();
+                    return false;
+                }));
+                assertEquals(Reason.WRONG_TOPIC, refusal.reason());
+            }
+            Await.until(hasAll);
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void nodeThatWaitsForItsData_leavesTheGroup_andJoinsAgain(String protocol) throws Exception {
+        create("delete");
+        kafka.put("group.protocol", protocol);
+        sell(2);
+        try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader = open()) {
+            pollUntil(reader, () -> sold.value().equals(2L));
+            Subscription waiting = replica.succession().hasDataWhen(() -> false);
+            sell(2);
+            reader.poll(Duration.ofMillis(100), record -> OpGrowOnlyCounter::increment);
+            Thread.currentThread().interrupt();
+            assertThrows(InterruptException.class, () -> pollUntil(reader, () -> false));
+            assertTrue(Thread.interrupted());
+            assertEquals(2L, sold.value());
+            waiting.close();
+            pollUntil(reader, () -> sold.value().equals(4L));
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void twoTopicsInOneGroup_countIntoOneCounter() throws Exception {
+        String returns = topic + "-returns";
+        create("delete");
+        admin.createTopics(List.of(new NewTopic(returns, 1, (short) 1))).all().get();
+        try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> first = open();
+                var second = TopicReader.open(kafka, returns, sold);
+                Producer<String, String> till = new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer());
+                Logged log = new Logged("the group " + topic + ",")) {
+            for (long total = 2; total <= 20; total += 2) {
+                till.send(new ProducerRecord<>(topic, "tea")).get();
+                till.send(new ProducerRecord<>(returns, "tea")).get();
+                Long expected = total;
+                pollUntil(first, () -> {
+                    second.poll(Duration.ofMillis(500), record -> OpGrowOnlyCounter::increment);
+                    return sold.value().equals(expected);
+                });
+            }
+            assertEquals(List.of(), log.lines());
+        }
+    }
+
     @Test
     void rightToRead_isEnough() throws Exception {
         create("delete");
@@ -183,6 +314,7 @@ final class TopicReaderOnBrokerTest {
         try (Logged log = new Logged(topic + " cannot be read");
                 TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader = open()) {
             readUpTo(reader, 11);
+            pollUntil(reader, () -> sold.position(TopicIdentity.noteOf(topic, topic)) > 0);
             assertEquals(1, log.lines().size());
         }
         assertEquals(10L, sold.value());

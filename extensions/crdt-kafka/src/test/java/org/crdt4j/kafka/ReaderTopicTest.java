@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import static org.crdt4j.kafka.SimulatedReaders.sell;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.apache.kafka.common.Uuid;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.kafka.SimulatedTopic.Partition;
+import org.crdt4j.op.OpCounterMap;
+import org.crdt4j.op.OpPnCounter;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedOperations;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which topic a reader counts, and what its gaps cost. Each test names its objects differently, to find its log lines. */
+final class ReaderTopicTest {
+
+    private final SimulatedTopic topic = new SimulatedTopic(new Random(1), 0);
+    private final Partition partition = topic.partitions.get(0);
+    private final Replica replica = Replica.builder("shop").open();
+    private final SimulatedReaders readers = new SimulatedReaders();
+
+    private ReplicatedOperations<OpPnCounter, OpPnCounter.Add, ?> counter(String name) {
+        return replica.operations(name, OpPnCounter.type());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sales", "sales in Europe"})
+    void topicThatIsCreatedAgainUnderARunningReader_isNamedOnce_andANewNameCountsIt(String name) {
+        var sold = counter("again " + name);
+        sell(partition, 10);
+        readers.open(topic, name, sold);
+        readers.pollFor(20);
+        try (Logged log = new Logged("'" + sold.name() + "'")) {
+            topic.createAgain();
+            sell(partition, 10);
+            assertEquals("", readers.pollFor(300));
+            assertEquals(1, log.lines().size());
+            String line = log.lines().get(0);
+            assertTrue(line.startsWith("WARNING the topic sales has the ID " + topic.id), line);
+            assertTrue(line.contains("open(properties, \"sales\", newName, object)"), line);
+            assertEquals(name.equals("sales"), line.contains("open(properties, \"sales\", \"sales\", object)"), line);
+
+            readers.closeAll();
+            partition.committed = null; // a new group
+            readers.open(topic, "second sales", sold);
+            assertEquals("", readers.pollFor(60));
+            assertEquals(20L, sold.value());
+            assertEquals(1, log.lines().size());
+        }
+    }
+
+    @Test
+    void copyWithTheSameOffsets_isCountedFurther() {
+        sell(partition, 10);
+        readers.open(topic, counter("copied"));
+        readers.pollFor(20);
+        readers.closeAll();
+        topic.id = new Uuid(2, 2);
+        sell(partition, 5);
+        readers.open(topic, counter("copied"));
+        assertEquals("", readers.pollFor(20));
+        assertEquals(15L, counter("copied").value());
+    }
+
+    @Test
+    void emptyTopic_mayBeCreatedAgain() {
+        try (Logged log = new Logged("'empty'")) {
+            readers.open(topic, counter("empty"));
+            readers.pollFor(3);
+            topic.createAgain();
+            sell(partition, 5);
+            assertEquals("", readers.pollFor(60));
+            assertEquals(5L, counter("empty").value());
+            assertEquals(List.of(), log.lines());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void twoRegions_countIntoOneCounterUnderTwoNames_andAreWarnedUnderOne(boolean hasNames) {
+        String name = "regions " + hasNames;
+        SimulatedTopic abroad = new SimulatedTopic(new Random(2), 0);
+        abroad.id = new Uuid(2, 2);
+        Replica there = Replica.builder("there").open();
+        sell(partition, 10);
+        sell(abroad.partitions.get(0), 7);
+        try (Logged log = new Logged("'" + name + "' has counted another topic")) {
+            readers.open(topic, hasNames ? "sales in Europe" : "sales", counter(name));
+            readers.open(abroad, hasNames ? "sales in Asia" : "sales", there.operations(name, OpPnCounter.type()));
+            readers.pollFor(20);
+            there.deltasSince(replica.version()).forEach(replica::receive);
+            replica.deltasSince(there.version()).forEach(there::receive);
+            readers.pollFor(1);
+            assertEquals(hasNames ? 0 : 1, log.lines().size());
+        }
+        if (hasNames) {
+            assertEquals(17L, counter(name).value());
+            assertEquals(17L, there.operations(name, OpPnCounter.type()).value());
+        }
+    }
+
+    @Test
+    void abortedRecords_sendNoMoreBytesThanCountedOnes() {
+        var sold = replica.operations("articles", OpCounterMap.<String>type());
+        var reader = topic.reader(topic.new Member(), SimulatedTopic.NAME, sold, () -> 0);
+        Runnable readAll = () -> {
+            while (sold.position(partition.source()) < partition.end) {
+                reader.poll(Duration.ZERO, record -> counts -> counts.increment("article " + record.offset()));
+            }
+        };
+        sell(partition, 12_000);
+        readAll.run();
+        partition.end += 3_000;
+        long aborted = bytesOf(readAll);
+        sell(partition, 3_000);
+        long counted = bytesOf(readAll);
+        assertTrue(aborted <= counted, aborted + " bytes against " + counted);
+        assertEquals(15_000, ((Map<?, ?>) sold.value()).size());
+    }
+
+    private long bytesOf(Runnable change) {
+        VersionVector before = replica.version();
+        change.run();
+        return replica.deltasSince(before).stream()
+                .mapToLong(message -> message.length)
+                .sum();
+    }
+}
