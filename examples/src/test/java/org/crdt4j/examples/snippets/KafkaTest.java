@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -52,7 +53,7 @@ final class KafkaTest {
                     .all()
                     .get();
             till.initTransactions();
-            for (String value : List.of("tea 2", "closed", "tea 1")) {
+            for (String value : Arrays.asList("tea 2", "closed", null, "tea two", "tea " + "9".repeat(20), "tea 1")) {
                 till.beginTransaction();
                 till.send(new ProducerRecord<>("sales", value)).get();
                 till.commitTransaction();
