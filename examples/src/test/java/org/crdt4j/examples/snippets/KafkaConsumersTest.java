@@ -79,7 +79,7 @@ final class KafkaConsumersTest {
             site.send(new ProducerRecord<>("visits", 0, now, "bob", "/tea")).get();
             site.send(new ProducerRecord<>("visits", 0, now, "bob", "/cart")).get();
             site.send(new ProducerRecord<>("visits", 0, now, null, "/home")).get();
-            site.send(new ProducerRecord<>("visits", 0, now, "eve", null)).get();
+            site.send(new ProducerRecord<>("visits", 0, now, "eve", (String) null)).get();
             site.commitTransaction();
         }
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.crdt4j.kafka.SimulatedTopic.Partition;
 import org.crdt4j.op.OpPnCounter;
@@ -128,6 +129,10 @@ final class ReaderGroupTest {
         sell(first, 10);
         assertEquals("", readers.pollFor(60));
         assertEquals(10L, counter("silent").value());
+        topic.delay = () -> {
+            throw new KafkaException("Topic does not exist");
+        };
+        assertEquals("", readers.pollFor(60));
     }
 
     @Test
