@@ -53,11 +53,14 @@ final class KafkaConsumersTest {
                     consumer.subscribe(List.of("visits"));
                     Await.until("all visits are committed", () -> {
                         track(consumer, shop);
-                        var committed = consumer.committed(Set.of(VISITS.get(0))).get(VISITS.get(0));
+                        var committed =
+                                consumer.committed(Set.of(VISITS.get(0))).get(VISITS.get(0));
                         return committed != null && committed.offset() == 7;
                     });
                     assertEquals(2, shop.distinctCount("users").estimate());
-                    assertEquals(Map.of("ann", "/pay", "bob", "/cart"), shop.map("last page").snapshot());
+                    assertEquals(
+                            Map.of("ann", "/pay", "bob", "/cart"),
+                            shop.map("last page").snapshot());
                 }
             }
             countUntilCaughtUp(broker.properties());
@@ -71,15 +74,20 @@ final class KafkaConsumersTest {
         try (Admin admin = Admin.create(kafka);
                 Producer<String, String> site =
                         new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer())) {
-            admin.createTopics(List.of(new NewTopic("visits", 2, (short) 1))).all().get();
+            admin.createTopics(List.of(new NewTopic("visits", 2, (short) 1)))
+                    .all()
+                    .get();
             site.initTransactions();
             site.beginTransaction();
-            site.send(new ProducerRecord<>("visits", 0, now - 10, "ann", "/pay")).get();
-            site.send(new ProducerRecord<>("visits", 0, now - 20, "ann", "/late")).get();
+            site.send(new ProducerRecord<>("visits", 0, now - 10, "ann", "/pay"))
+                    .get();
+            site.send(new ProducerRecord<>("visits", 0, now - 20, "ann", "/late"))
+                    .get();
             site.send(new ProducerRecord<>("visits", 0, now, "bob", "/tea")).get();
             site.send(new ProducerRecord<>("visits", 0, now, "bob", "/cart")).get();
             site.send(new ProducerRecord<>("visits", 0, now, null, "/home")).get();
-            site.send(new ProducerRecord<>("visits", 0, now, "eve", (String) null)).get();
+            site.send(new ProducerRecord<>("visits", 0, now, "eve", (String) null))
+                    .get();
             site.commitTransaction();
         }
     }
@@ -127,6 +135,7 @@ final class KafkaConsumersTest {
 
     private static boolean hasReached(Map<TopicPartition, Long> ends, ReplicatedOperations<?, ?, ?> count) {
         return ends.keySet().stream()
-                .allMatch(each -> count.position(new SourcePartition(each.topic(), each.partition())) >= ends.get(each));
+                .allMatch(
+                        each -> count.position(new SourcePartition(each.topic(), each.partition())) >= ends.get(each));
     }
 }

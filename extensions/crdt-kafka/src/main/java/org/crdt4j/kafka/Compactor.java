@@ -79,7 +79,8 @@ final class Compactor implements Runnable {
      */
     private record Progress(long next, long at, long notBefore, boolean isLate) {}
 
-    Compactor(Clients clients, TopicLayout layout, StateWriter writer, Rules rules, String protocol, Warnings warnings) {
+    Compactor(
+            Clients clients, TopicLayout layout, StateWriter writer, Rules rules, String protocol, Warnings warnings) {
         this.warnings = warnings;
         this.clients = clients;
         this.layout = layout;
@@ -108,8 +109,9 @@ final class Compactor implements Runnable {
                 if (lacksProtocol(failure) && !protocol.equals(CLASSIC)) {
                     protocol = CLASSIC;
                 } else {
-                    logFailure("joining the group",
- "the group " + group()
+                    logFailure(
+                            "joining the group",
+                            "the group " + group()
                                     + " cannot be used, so this instance writes the states of all shards",
                             failure);
                     workAlone();
@@ -255,7 +257,10 @@ final class Compactor implements Runnable {
             ends.putAll(clients.reading(reader -> reader.endOffsets(logs)));
             return true;
         } catch (RuntimeException failure) {
-            logFailure("reading ends", "the states of " + layout.name() + " cannot be written now: the topic cannot be read", failure);
+            logFailure(
+                    "reading ends",
+                    "the states of " + layout.name() + " cannot be written now: the topic cannot be read",
+                    failure);
             return false;
         }
     }

@@ -29,7 +29,12 @@ final class Maintenance implements Runnable {
     private long collectedAt = System.nanoTime();
     final AtomicLong bundles = new AtomicLong();
 
-    Maintenance(Shards shards, BundleWriter writer, Runnable closeIdleClients, boolean hadEarlierProcess, Warnings warnings) {
+    Maintenance(
+            Shards shards,
+            BundleWriter writer,
+            Runnable closeIdleClients,
+            boolean hadEarlierProcess,
+            Warnings warnings) {
         this.warnings = warnings;
         this.hadEarlierProcess = hadEarlierProcess;
         this.shards = shards;

@@ -57,7 +57,8 @@ final class Membership {
             hasWarned = true;
             LOGGER.log(
                     Level.WARNING,
-                    "'" + object.name() + "' counts nothing of " + topic + " here until its gossip node has the data of the"
+                    "'" + object.name() + "' counts nothing of " + topic
+                            + " here until its gossip node has the data of the"
                             + " cluster: check that the seeds of the node answer");
         }
         isWaiting = !hasData;

@@ -90,6 +90,8 @@ final class BrokerProcesses implements AutoCloseable {
         settings.put("offsets.topic.num.partitions", "1");
         settings.put("transaction.state.log.num.partitions", "1");
         settings.put("auto.create.topics.enable", "false");
+        /* On a busy machine, a starting broker would give up. */
+        settings.put("initial.broker.registration.timeout.ms", "600000");
         if (!hasDefaults) {
             settings.put("group.initial.rebalance.delay.ms", "0");
             settings.put("broker.heartbeat.interval.ms", "500");
@@ -142,12 +144,14 @@ final class BrokerProcesses implements AutoCloseable {
     static void awaitBalance(Admin admin, List<String> topics) {
         until("the brokers have recovered", () -> {
             try {
-                List<TopicPartitionInfo> partitions = admin.describeTopics(topics).allTopicNames().get().values().stream()
-                        .flatMap(topic -> topic.partitions().stream())
-                        .toList();
+                List<TopicPartitionInfo> partitions =
+                        admin.describeTopics(topics).allTopicNames().get().values().stream()
+                                .flatMap(topic -> topic.partitions().stream())
+                                .toList();
                 if (partitions.stream().anyMatch(each -> each.isr().size() < COUNT)) {
                     return false;
-                } else if (partitions.stream().allMatch(each -> each.replicas().get(0).equals(each.leader()))) {
+                } else if (partitions.stream()
+                        .allMatch(each -> each.replicas().get(0).equals(each.leader()))) {
                     return true;
                 }
                 admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();

@@ -93,7 +93,8 @@ final class ReaderGroupTest {
             assertEquals(15L, sold.value());
             assertEquals(new OffsetAndMetadata(0), first.committed);
             assertEquals(1, log.lines().size());
-            assertTrue(log.lines().get(0).endsWith("--delete-offsets --group tills --topic sales"), log.lines()::toString);
+            assertTrue(
+                    log.lines().get(0).endsWith("--delete-offsets --group tills --topic sales"), log.lines()::toString);
 
             topic.partitions.forEach(each -> each.committed = null);
             sell(first, 1);

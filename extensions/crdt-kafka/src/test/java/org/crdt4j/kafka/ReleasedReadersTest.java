@@ -44,7 +44,9 @@ final class ReleasedReadersTest {
                 Logged log = new Logged("'sold'")) {
             brokers = started;
             brokers.startAll(admin);
-            admin.createTopics(List.of(new NewTopic("sales", PARTITIONS, (short) 3))).all().get();
+            admin.createTopics(List.of(new NewTopic("sales", PARTITIONS, (short) 3)))
+                    .all()
+                    .get();
             try (Producer<String, String> producer = till()) {
                 till = producer;
                 till.initTransactions();
@@ -89,7 +91,12 @@ final class ReleasedReadersTest {
     /* The coordinator of the group also leads some partitions. */
     private void failOver(Admin admin) throws Exception {
         BrokerProcesses.awaitBalance(admin, List.of("sales", "shop.changes"));
-        int coordinator = admin.describeConsumerGroups(List.of("sold")).all().get().get("sold").coordinator().id();
+        int coordinator = admin.describeConsumerGroups(List.of("sold"))
+                .all()
+                .get()
+                .get("sold")
+                .coordinator()
+                .id();
         sell(true);
         brokers.kill(coordinator);
         sellUntilAllCount();

@@ -13,13 +13,13 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.management.ObjectName;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -143,16 +143,20 @@ final class SharedClusterTest {
             List<ClientQuotaAlteration.Op> rates = List.of(
                     new ClientQuotaAlteration.Op("producer_byte_rate", 20_000.0),
                     new ClientQuotaAlteration.Op("consumer_byte_rate", 60_000.0));
-            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(client, rates))).all().get();
+            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(client, rates)))
+                    .all()
+                    .get();
         }
         Random random = new Random(1);
         List<byte[]> photos = Stream.generate(() -> new byte[200_000]).limit(3).toList();
         photos.forEach(random::nextBytes);
         try (KafkaObjects objects = SharedBroker.builder(name, kafka).shards(1).open()) {
-            objects.confirm(() -> photos.forEach(objects.<byte[]>list("photos")::add)).get(3, TimeUnit.MINUTES);
+            objects.confirm(() -> photos.forEach(objects.<byte[]>list("photos")::add))
+                    .get(3, TimeUnit.MINUTES);
         }
         try (KafkaObjects objects = SharedBroker.builder(name, kafka).shards(1).open()) {
-            assertArrayEquals(photos.toArray(), objects.<byte[]>list("photos").snapshot().toArray());
+            assertArrayEquals(
+                    photos.toArray(), objects.<byte[]>list("photos").snapshot().toArray());
         }
     }
 

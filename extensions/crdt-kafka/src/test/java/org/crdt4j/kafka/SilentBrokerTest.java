@@ -88,7 +88,9 @@ final class SilentBrokerTest {
     }
 
     private static KafkaObjects open(BrokerProcesses brokers, String instance) {
-        return KafkaObjects.builder("shop", brokers.properties()).instance(instance).open();
+        return KafkaObjects.builder("shop", brokers.properties())
+                .instance(instance)
+                .open();
     }
 
     private static Deque<String> oneNameForEachShard(KafkaObjects shop) {
@@ -120,7 +122,9 @@ final class SilentBrokerTest {
         long number = numbers.incrementAndGet();
         try {
             shop.confirm(() -> shop.<Long>set(name).add(number)).get(2, TimeUnit.MINUTES);
-            confirmed.computeIfAbsent(name, any -> ConcurrentHashMap.newKeySet()).add(number);
+            confirmed
+                    .computeIfAbsent(name, any -> ConcurrentHashMap.newKeySet())
+                    .add(number);
         } catch (KafkaObjectsException | ExecutionException | TimeoutException failure) {
             problems.add(name + " fails " + step + ": " + failure);
         }

@@ -14,33 +14,33 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.crdt4j.replica.Subscription;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.op.OpGrowOnlyCounter;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.SourcePartition;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedOperations;
+import org.crdt4j.replica.Subscription;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -178,7 +178,8 @@ final class TopicReaderOnBrokerTest {
     }
 
     private void sell(int records) {
-        try (Producer<String, String> till = new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer())) {
+        try (Producer<String, String> till =
+                new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer())) {
             for (int sale = 0; sale < records; sale++) {
                 Future<?> unused = till.send(new ProducerRecord<>(topic, sale % 2, null, "tea"));
             }
@@ -193,8 +194,15 @@ final class TopicReaderOnBrokerTest {
             pollUntil(reader, () -> sold.value().equals(10L) && sold.position(TopicIdentity.noteOf(topic, topic)) > 0);
         }
         admin.deleteTopics(List.of(topic)).all().get();
-        Await.until(() -> !admin.listTopics().names().toCompletionStage().toCompletableFuture().join().contains(topic));
-        Uuid id = admin.createTopics(List.of(new NewTopic(topic, 2, (short) 1))).topicId(topic).get();
+        Await.until(() -> !admin.listTopics()
+                .names()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join()
+                .contains(topic));
+        Uuid id = admin.createTopics(List.of(new NewTopic(topic, 2, (short) 1)))
+                .topicId(topic)
+                .get();
         sell(12);
         try (Logged log = new Logged("the topic " + topic + " has the ID " + id)) {
             try (var asACopy = TopicReader.open(kafka, topic, topic, sold)) {
@@ -224,11 +232,20 @@ final class TopicReaderOnBrokerTest {
     @ValueSource(strings = {"classic", "consumer"})
     void groupOfTheApplication_isRefused_andItsConsumerGetsEveryRecord(String protocol) throws Exception {
         create("delete");
-        kafka.putAll(Map.of("group.id", topic, "group.protocol", protocol, "auto.offset.reset", "earliest", "enable.auto.commit", "false"));
+        kafka.putAll(Map.of(
+                "group.id",
+                topic,
+                "group.protocol",
+                protocol,
+                "auto.offset.reset",
+                "earliest",
+                "enable.auto.commit",
+                "false"));
         AtomicInteger sent = new AtomicInteger(10);
         Set<String> received = new HashSet<>();
         sell(10);
-        try (Consumer<String, String> own = new KafkaConsumer<>(kafka, new StringDeserializer(), new StringDeserializer())) {
+        try (Consumer<String, String> own =
+                new KafkaConsumer<>(kafka, new StringDeserializer(), new StringDeserializer())) {
             own.subscribe(List.of(topic));
             BooleanSupplier hasAll = () -> {
                 own.poll(Duration.ofMillis(100)).forEach(each -> received.add(each.partition() + "/" + each.offset()));
@@ -238,12 +255,14 @@ final class TopicReaderOnBrokerTest {
             Await.until(hasAll);
             own.commitSync();
             try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader = open()) {
-                KafkaObjectsException refusal = assertThrows(KafkaObjectsException.class, () -> pollUntil(reader, () -> {
-                    sell(2);
-                    sent.addAndGet(2);
-                    boolean unused = hasAll.getAsBoolean();
-                    return false;
-                }));
+                KafkaObjectsException refusal = assertThrows(
+                        KafkaObjectsException.class,
+                        () -> pollUntil(reader, () -> {
+                            sell(2);
+                            sent.addAndGet(2);
+                            boolean unused = hasAll.getAsBoolean();
+                            return false;
+                        }));
                 assertEquals(Reason.WRONG_TOPIC, refusal.reason());
             }
             Await.until(hasAll);
@@ -279,7 +298,8 @@ final class TopicReaderOnBrokerTest {
         admin.createTopics(List.of(new NewTopic(returns, 1, (short) 1))).all().get();
         try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> first = open();
                 var second = TopicReader.open(kafka, returns, sold);
-                Producer<String, String> till = new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer());
+                Producer<String, String> till =
+                        new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer());
                 Logged log = new Logged("the group " + topic + ",")) {
             for (long total = 2; total <= 20; total += 2) {
                 till.send(new ProducerRecord<>(topic, "tea")).get();
