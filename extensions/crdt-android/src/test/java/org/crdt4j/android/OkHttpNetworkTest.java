@@ -10,8 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -197,6 +199,37 @@ final class OkHttpNetworkTest {
             token.complete("ann");
             done(photos.sync().synced());
             assertEquals(18, spaces.space("photos").names("photo/", "", 99).size());
+        }
+    }
+
+    @Test
+    void handshake_hasALimit_althoughTheHttpClientHasNone() {
+        CompletableFuture<Duration> limit = new CompletableFuture<>();
+        OkHttpClient patient = new OkHttpClient.Builder()
+                .readTimeout(Duration.ZERO)
+                .addInterceptor(chain -> {
+                    limit.complete(Duration.ofNanos(chain.call().timeout().timeoutNanos()));
+                    return chain.proceed(chain.request());
+                })
+                .build();
+        try (SocketServer server = plainServer()) {
+            URI address = URI.create("ws://127.0.0.1:" + server.port() + "/spaces");
+            done(OkHttpNetwork.to(address, patient).connect("ann", atClient)).close(1000, "");
+        }
+        assertEquals(Duration.ofSeconds(75), done(limit));
+    }
+
+    @Test
+    void handshakeWithoutAnAnswer_endsAtTheCallTimeout_andLeavesTheDispatcher() throws IOException {
+        OkHttpClient http = new OkHttpClient.Builder()
+                .readTimeout(Duration.ZERO)
+                .callTimeout(Duration.ofMillis(100))
+                .build();
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
+            URI address = URI.create("ws://127.0.0.1:" + silent.getLocalPort() + "/spaces");
+            var attempt = OkHttpNetwork.to(address, http).connect("ann", atClient);
+            assertInstanceOf(InterruptedIOException.class, done(attempt.handle((connection, thrown) -> thrown)));
+            until(() -> http.dispatcher().runningCallsCount() == 0);
         }
     }
 
