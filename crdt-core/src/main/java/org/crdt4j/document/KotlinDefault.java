@@ -2,10 +2,8 @@
 package org.crdt4j.document;
 
 import java.lang.reflect.InvocationTargetException;
-import org.crdt4j.internal.Contents;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The default of a parameter of a data class, which is the value of the component while its field is absent.
@@ -18,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 record KotlinDefault(RecordType owner, RecordPart part) {
 
-    /** Returns whether the default has a value, given the other components of a record. */
-    boolean isEqualTo(@Nullable Object value, Object record) {
+    /** Returns the default, given the other components of a record. It is absent if the constructor refuses it beside these. */
+    Read valueIn(Object record) {
         try {
-            return Contents.areSame(owner.defaultOf(part, record), value);
+            return new Read.Value(owner.defaultOf(part, record));
         } catch (InvocationTargetException refused) {
-            return false;
+            return Read.None.ABSENT;
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,11 @@ record SplitField(FieldForm form) {
     Optional<Object> read(List<Object> fields, String name) {
         if (form.kind() == Kind.REGISTER) {
             return form.valueOf(newestOf(fields), name);
+        } else if (form.kind() == Kind.COUNTER) {
+            return fields.stream()
+                    .map(field -> ((ResettableCounter) field).bigValue())
+                    .reduce(BigInteger::add)
+                    .map(form.form()::counted);
         }
         return fields.stream()
                 .flatMap(field -> form.valueOf(field, name).stream())
@@ -43,10 +49,6 @@ record SplitField(FieldForm form) {
 
     private Object combined(Object one, Object other) {
         return switch (form.kind()) {
-            case COUNTER -> {
-                BigInteger sum = FieldForm.big(one).add(FieldForm.big(other));
-                yield form.form().exact(sum);
-            }
             case FLAG -> (Boolean) one || (Boolean) other;
             case TEXT, RICH_TEXT -> (String) one + other;
             default -> {

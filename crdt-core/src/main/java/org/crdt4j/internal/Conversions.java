@@ -83,7 +83,8 @@ public final class Conversions {
 
         @Override
         public Object shown(Object stored, Registrations classes) {
-            Object unwrapped = type.isInstance(stored) ? null : content.shown(stored, classes);
+            Object bits = UnsignedBits.resized(stored, inline.stored());
+            Object unwrapped = type.isInstance(stored) ? null : content.shown(bits, classes);
             try {
                 return unwrapped == null ? stored : inline.wrap().apply(unwrapped);
             } catch (IllegalArgumentException otherClass) {

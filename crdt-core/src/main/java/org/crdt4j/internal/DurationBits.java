@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.internal;
 
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class DurationBits {
     /** Returns whether a type is that of a component which Kotlin declares as a duration. */
     public static boolean isType(Type type) {
         Class<?> raw = GenericType.classOf(type);
-        return (raw == long.class || raw == Long.class) && type instanceof ParameterizedType;
+        return (raw == long.class || raw == Long.class) && type.equals(typeOf(raw));
     }
 
     /** Returns what Kotlin's {@code toJavaDuration} returns. */

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOperator<Object> wrap) {
 
+    /** Marks an object that stands for a collection which was not read. It has the declared class, and is not converted. */
+    public interface Placeholder {}
+
     private static final PerClass<Optional<InlineClasses>> OF_VALUE_CLASSES = new PerClass<>() {
         @Override
         protected Optional<InlineClasses> computeValue(Class<?> type) {
@@ -98,9 +101,12 @@ public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOper
         if (type.getName().equals(KotlinValues.DURATION)) {
             return orUnchanged(DurationBits.typeOf(GenericType.classOf(unboxed)), null);
         }
+        if (type.getName().matches("kotlin\\.U(Byte|Short|Int|Long)")) {
+            return orUnchanged(new GenericType(unboxed, List.of(UnsignedBits.class)), null);
+        }
         InlineClasses content = orUnchanged(
                 unboxed, in(unboxed, KotlinMetadata.valueClassWrappedBy(type).orElse(null)));
-        if (type.getName().startsWith("kotlin.")) { // unsigned numbers check nothing
+        if (type.getName().startsWith("kotlin.")) { // Kotlin's own classes check nothing
             return content;
         }
         Method init = staticMethod(
@@ -163,6 +169,6 @@ public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOper
     }
 
     static @Nullable Object unlessNull(UnaryOperator<Object> conversion, @Nullable Object value) {
-        return value == null ? null : conversion.apply(value);
+        return value == null || value instanceof Placeholder ? value : conversion.apply(value);
     }
 }

@@ -54,7 +54,8 @@ final class NamedForms {
             return null;
         }
         CollectionConverter collections = CollectionConverter.of(declared);
-        return type != Object.class || collections.isNeeded() ? new OfSingle(collections, Wrappers.boxed(type)) : null;
+        boolean isChecked = type != Object.class || collections.isNeeded();
+        return isChecked ? new OfSingle(collections, declared, Wrappers.boxed(type)) : null;
     }
 
     /** Returns the types of the components of a record. An {@code Optional} is stored as its content or null, as a nullable type is. */
@@ -227,7 +228,7 @@ final class NamedForms {
     }
 
     /* An enum, or a class that the codec knows. Its class is checked, since a collection would pass on any other. */
-    private record OfSingle(CollectionConverter collections, Class<?> type) implements Conversion {
+    private record OfSingle(CollectionConverter collections, Type declared, Class<?> type) implements Conversion {
 
         @Override
         public Object stored(Object value, Registrations classes) {
@@ -259,6 +260,9 @@ final class NamedForms {
                                 history.namesOf(((Enum<?>) constant).name()).contains(name))
                         .findAny()
                         .orElse(stored);
+            }
+            if (UnsignedBits.isType(declared)) {
+                return UnsignedBits.resized(stored, declared);
             }
             if (stored instanceof Number number && INTEGERS.contains(stored.getClass()) && INTEGERS.contains(type)) {
                 Number resized = List.<Number>of(

@@ -122,7 +122,8 @@ public final class RecordType {
                 type,
                 METADATA.get(type)
                         .orElseThrow(() -> new IllegalArgumentException(type.getName()
-                                + " is neither a record nor a Kotlin data class. A sealed type needs no registration as a component; to use it as a value, register each case. "
+                                + " is neither a record nor a Kotlin data class. A sealed type or a value class needs no registration as a component."
+                                + " To use a sealed type as a value, register each case. For other classes, register a custom codec. "
                                 + Shrinking.REMEDY)));
     }
 

@@ -138,7 +138,7 @@ public final class StorableTypes {
             remedy = "Register it with the codec";
         } else {
             remedy =
-                    "Make it a data class, or register it. If it is a data class that R8 has processed, keep it with all members";
+                    "Make it a data class, or register it; a class of a library needs a custom codec. If it is a data class that R8 has processed, keep it with all members";
         }
         return Optional.of(type.getName() + " is not registered. " + remedy);
     }

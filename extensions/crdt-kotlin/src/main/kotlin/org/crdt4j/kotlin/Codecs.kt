@@ -14,7 +14,12 @@ import org.crdt4j.codec.Codec
  * `CharRange` is a `List` of its first and its last value. A `Pair` or a `Triple` is a record, but in a list or a set it is a `Map` of its
  * properties. The immutable collections of kotlinx are a `List`, a `Set` or a `Map`.
  *
- * A class that is registered is stored in its registered form.
+ * An unsigned counter has its value as the count, so Java reads a `UInt` above `Int.MAX_VALUE` only as a `long`. The name of a key or an
+ * id does not say how many bits it has, so an unsigned one cannot change its size. In a Java record or a class with `@JvmRecord`, a data
+ * class is a register unless it has `@MergeAs(Kind.DOCUMENT)`.
+ *
+ * A class that is registered is stored in its registered form. Java's `register(T::class.java, id)` stores a data class whose parameters
+ * all have defaults as a plain class, which a record cannot read.
  *
  * The `init` block of a value class runs when it is read, and a value class that wraps null is refused. A stored null is refused where the
  * type is not nullable.

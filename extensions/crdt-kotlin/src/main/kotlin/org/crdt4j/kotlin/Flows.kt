@@ -67,6 +67,9 @@ public inline fun <reified T : Any> ReplicatedDocument.watch(noinline onUnreadab
  * Successive results may be equal. The query sees all objects in one state, so never a part of a transaction. Writers wait while it runs.
  * What it throws is logged, and it runs again after the next change.
  *
+ * Only a change of stored data runs the query. So it goes on showing a sender of `LatestValues` that has become silent, even after an
+ * `upkeep()`, until its value is dropped. To hear of the silence, use `onChange` of that class.
+ *
  * @param prefix the start of the names of all objects that the query reads
  * @param query only reads, and only this space. If it returns a live view, the flow emits a snapshot of it; for a part of the result, call `snapshot()`
  */

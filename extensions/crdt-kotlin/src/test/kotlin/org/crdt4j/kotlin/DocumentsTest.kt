@@ -174,6 +174,19 @@ class DocumentsTest {
     }
 
     @Test
+    fun generatedValuesThatWriteHasStoredWinOverTheDefaultsOfANewDevice() {
+        data class Trip(val id: UUID = UUID.randomUUID(), @MergeById("id") val notes: List<Note> = emptyList())
+        repeat(20) { name ->
+            val created = Trip()
+            dublin.document("$name").write(created)
+            madrid.document("$name").items(Trip::notes, Note::id).add(Note("Vigo"))
+            exchange(dublin, madrid)
+
+            assertEquals(created.id, madrid.document("$name").read<Trip>().id)
+        }
+    }
+
+    @Test
     fun aStoredDefaultLosesToAnEarlierAssignment() {
         dublin.doc.update<Profile> { it.copy(settings = it.settings.copy(volume = 0, motto = null), office = it.office.copy(city = "Bray")) }
         madrid.doc.update<Profile> { it.copy(settings = it.settings.copy(theme = "dark"), office = it.office.copy(floor = 0)) }

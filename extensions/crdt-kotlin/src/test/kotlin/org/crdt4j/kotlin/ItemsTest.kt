@@ -1,6 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
+@file:OptIn(ExperimentalTime::class, ExperimentalUuidApi::class)
+
 package org.crdt4j.kotlin
 
+import java.util.UUID
+import kotlin.time.Duration
+import kotlin.time.Duration.Companion.minutes
+import kotlin.time.ExperimentalTime
+import kotlin.time.Instant
+import kotlin.uuid.ExperimentalUuidApi
+import kotlin.uuid.Uuid
 import kotlinx.collections.immutable.PersistentList
 import kotlinx.collections.immutable.persistentListOf
 import kotlinx.coroutines.flow.first
@@ -9,6 +18,7 @@ import org.crdt4j.codec.Codec
 import org.crdt4j.document.Kind
 import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
+import org.crdt4j.error.LimitExceededException
 import org.crdt4j.replica.Replica
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertFalse
@@ -101,6 +111,124 @@ class ItemsTest {
         assertTrue(newer.document("sheet").items(Renamed::lines, Row::number).update(Number(2)) { it.copy(done = true) })
         newer.sendTo(dublin)
         assertEquals(Row(Number(2), done = true), dublin.rows.find(Number(2)))
+    }
+
+    @Test
+    fun theInitBlockChecksEachKindOfChange_alsoIfItCatchesExceptions() {
+        data class Strict(val isFixed: Boolean, @MergeById("number") val rows: List<Row>) {
+            init {
+                require(!isFixed || runCatching { rows == (1..2).map { Row(Number(it)) } }.getOrDefault(true))
+            }
+        }
+        val fixed = Strict(true, (1..2).map { Row(Number(it)) })
+        val document = dublin.document("sheet").apply { write(fixed) }
+        val rows = document.items(Strict::rows, Row::number)
+        val version = dublin.version()
+
+        assertThrows<IllegalArgumentException> { rows.add(Row(Number(3))) }
+        assertThrows<IllegalArgumentException> { rows.update(Number(1)) { it.copy(done = true) } }
+        assertThrows<IllegalArgumentException> { rows.move(Number(1), null) }
+        assertThrows<IllegalArgumentException> { rows.remove(Number(1)) }
+        assertEquals(version, dublin.version())
+
+        document.write(fixed.copy(isFixed = false))
+        assertTrue(rows.remove(Number(1)))
+    }
+
+    @Test
+    fun theInitBlockGetsTheRealValuesOfTheOtherProperties() {
+        data class Limited(val limit: Int = 1, val extra: List<Int>? = null, @MergeById("number") val rows: List<Row> = emptyList()) {
+            init {
+                require(extra != null || rows.size <= limit)
+            }
+        }
+        val rows = dublin.document("sheet").items(Limited::rows, Row::number).apply { add(Row(Number(1))) }
+        assertThrows<IllegalArgumentException> { rows.add(Row(Number(2))) }
+
+        dublin.document("sheet").update<Limited> { it.copy(extra = listOf(1)) }
+        rows.add(Row(Number(2)))
+
+        assertEquals(listOf(1, 2), dublin.numbers)
+    }
+
+    @Test
+    fun whatTheConstructorDropsIsRemoved() {
+        data class Recent(@MergeById("number") var rows: List<Row> = emptyList()) {
+            init {
+                rows = rows.takeLast(2)
+            }
+        }
+        val rows = dublin.document("sheet").items(Recent::rows, Row::number)
+        (1..3).forEach { rows.add(Row(Number(it))) }
+
+        assertEquals(listOf(2, 3), dublin.numbers)
+    }
+
+    @Test
+    fun aChangeStoresAGeneratedDefaultThatWasAdded() {
+        data class Second(@MergeById("number") val rows: List<Row>, val key: UUID = UUID.randomUUID())
+        fill()
+        val document = dublin.document("sheet")
+
+        document.items(Second::rows, Row::number).remove(Number(1))
+
+        assertEquals(document.toMap()["key"].toString(), document.read<Second>().key.toString())
+    }
+
+    @Test
+    fun aHiddenItemIsMissing_andIsKept() {
+        data class Lamp(val id: Int, val state: Thread.State)
+        data class Lamps(@MergeById("id") val lamps: List<Lamp>)
+        val document = dublin.document("lamps").apply { write(Lamps((1..2).map { Lamp(it, Thread.State.NEW) })) }
+        document.update { it.at("lamps", "2", "state").assign("NEWER") }
+        val lamps = document.items(Lamps::lamps, Lamp::id)
+        val version = dublin.version()
+
+        assertNull(lamps.find(2))
+        assertEquals(listOf(false), listOf(lamps.update(2) { it }, lamps.move(2, null), lamps.move(1, 2), lamps.remove(2)).distinct())
+        assertThrows<IllegalStateException> { lamps.add(Lamp(2, Thread.State.NEW)) }
+        assertEquals(version, dublin.version())
+    }
+
+    @Test
+    fun aListOfWholeValuesIsChangedInThatForm() {
+        val older = replica(3, Codec.builder().register<Row>(100).build()).document("sheet")
+        older.write(Whole((1..2).map { Row(Number(it)) }))
+        val rows = older.items(Sheet::rows, Row::number)
+
+        rows.add(Row(Number(3)))
+        rows.update(Number(3)) { it.copy(done = true) }
+        rows.move(Number(3), Number(1))
+        rows.remove(Number(2))
+
+        assertEquals(Whole(listOf(Row(Number(3), done = true), Row(Number(1)))), older.read<Whole>())
+    }
+
+    @Test
+    fun anItemThatCannotBeSentIsRefusedWhole() {
+        data class Note(val id: Int, @MergeAs(Kind.TEXT) val text: String = "", val title: String = "")
+        data class Notes(@MergeById("id") val notes: List<Note> = emptyList())
+        val notes = dublin.document("notes").items(Notes::notes, Note::id).apply { add(Note(1)) }
+        val version = dublin.version()
+
+        assertThrows<LimitExceededException> { notes.add(Note(2, "text", "x".repeat(20_000_000))) }
+        assertEquals(version, dublin.version())
+    }
+
+    @Test
+    fun idsOfKotlinsOwnTypesAreFound() {
+        data class Lap(val key: Uuid, val length: Duration, val start: Instant)
+        data class Laps(
+            @MergeById("key") val byKey: List<Lap>,
+            @MergeById("length") val byLength: List<Lap>,
+            @MergeById("start") val byStart: List<Lap>,
+        )
+        val lap = Lap(Uuid.fromLongs(1, 2), 5.minutes, Instant.fromEpochSeconds(1, 500))
+        val document = dublin.document("laps").apply { write(Laps(listOf(lap), listOf(lap), listOf(lap))) }
+
+        assertEquals(lap, document.items(Laps::byKey, Lap::key).find(lap.key))
+        assertEquals(lap, document.items(Laps::byLength, Lap::length).find(lap.length))
+        assertEquals(lap, document.items(Laps::byStart, Lap::start).find(lap.start))
     }
 
     @Test
