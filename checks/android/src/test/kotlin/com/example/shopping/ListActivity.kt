@@ -8,6 +8,7 @@ import android.widget.Button
 import android.widget.EditText
 import android.widget.LinearLayout
 import android.widget.ListView
+import android.widget.Toast
 import com.example.shopping.model.Item
 import com.example.shopping.model.Shopping
 import kotlinx.coroutines.Job
@@ -46,14 +47,17 @@ class ListActivity : Activity() {
         val document = family.document("shopping")
         add.setOnClickListener {
             val item = Item(input.text.toString())
-            family.submit { document.items(Shopping::items, Item::id).add(item) } // online or not
+            family.submit(::warn) { document.items(Shopping::items, Item::id).add(item) } // online or not
         }
-        document.watch<Shopping>().collect { shopping ->
+        document.watch<Shopping>(::warn).collect { shopping ->
             rows.clear()
             rows.addAll(shopping?.items.orEmpty().map { "${it.amount} ${it.title}" })
         }
     }
     // end
+
+    /* Without this, a failed edit and a list that cannot be read would only be logged. The library calls it on any thread. */
+    private fun warn(failure: Throwable) = runOnUiThread { Toast.makeText(this, failure.toString(), Toast.LENGTH_LONG).show() }
 
     override fun onStop() {
         add.setOnClickListener(null)

@@ -49,6 +49,7 @@ object KotlinMain {
                 items.add(Item("bread"))
                 document("address").write(Address(city = "York"))
                 document("ride").update<Ride> { it.next() }
+                printUpgrade(this)
             }
         }
     }

@@ -52,6 +52,7 @@ object ShrunkMain {
             items.add(Item("bread"))
             space.document("address").write(Address(city = "York"))
             space.document("ride").update<Ride> { it.next() }
+            printUpgrade(space)
         }
         app.sendAll(Duration.ofMinutes(3)).get()
     }

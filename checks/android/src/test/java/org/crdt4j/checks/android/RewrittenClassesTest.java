@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.Test;
@@ -55,7 +56,7 @@ public class RewrittenClassesTest {
             assertLine("A record extends com.android.tools.r8.RecordTag", output);
             assertLine("A plain class without a rule is taken.", output);
             assertLine("An enum without a rule is taken.", output);
-            String unused = server.checkKotlin(() -> tools.run(all, "com.example.trip.KotlinMain", server.address()));
+            assertUpgrade(server.checkKotlin(() -> tools.run(all, "com.example.trip.KotlinMain", server.address())));
         }
     }
 
@@ -69,6 +70,7 @@ public class RewrittenClassesTest {
             assertLine("An enum without a rule is refused: .* -keep class .*", output);
             output = server.checkKotlin(() -> tools.run(all, "com.example.trip.ShrunkMain", server.address(), FOR_DEX));
             assertLine("A data class without a rule is refused: .* -keep class .*", output);
+            assertUpgrade(output);
         }
     }
 
@@ -78,6 +80,11 @@ public class RewrittenClassesTest {
         String size = "The app has " + bytes + " bytes of dex after R8, with OkHttp.";
         System.out.println(size);
         assertTrue(size, bytes > 0 && bytes <= MAX_DEX_BYTES);
+    }
+
+    private static void assertUpgrade(String output) {
+        assertLine(Pattern.quote("Version 2 reads Score(home=5, away=2, period=1)"), output);
+        assertLine(Pattern.quote("The lamps have [300 of 40000, 200 of null]"), output);
     }
 
     private static void assertLine(String pattern, String output) {

@@ -36,7 +36,8 @@ final class Tools {
             "okhttp3.OkHttpClient",
             "okio.ByteString",
             "kotlin.Unit",
-            "kotlinx.coroutines.Job");
+            "kotlinx.coroutines.Job",
+            "kotlinx.serialization.KSerializer");
 
     private final Path directory;
     private final Path platform;

@@ -10,6 +10,8 @@ import kotlin.time.ExperimentalTime
 import kotlin.time.Instant
 import kotlin.uuid.ExperimentalUuidApi
 import kotlin.uuid.Uuid
+import kotlinx.serialization.Serializable
+import org.crdt4j.document.MergeById
 
 data class Item(val title: String, val note: String = "", val amount: Int = 1, val urgency: Urgency = Urgency.TODAY)
 
@@ -32,3 +34,16 @@ data class Ride(val id: Uuid, val start: Instant, val length: Duration, val fare
     /** Returns a ride that depends on all parts of this one. */
     fun next() = copy(start = start + length, length = length + 1.minutes, fare = Fare.Paid(Seat("$fare ${stop.first}"), cars.last))
 }
+
+data class FirstScore(val home: Int, val away: Int)
+
+@Serializable
+data class Score(val home: Int = 0, val away: Int = 0, val period: Int = 1)
+
+data class FirstLamp(val id: Int, val brightness: UByte)
+
+data class Lamp(val id: Int, val brightness: UInt, val limit: UShort? = null)
+
+data class FirstRoom(@MergeById("id") val lamps: List<FirstLamp>)
+
+data class Room(@MergeById("id") val lamps: List<Lamp>)

@@ -26,6 +26,7 @@ import org.robolectric.Robolectric
 import org.robolectric.RobolectricTestRunner
 import org.robolectric.Shadows.shadowOf
 import org.robolectric.annotation.Config
+import org.robolectric.shadows.ShadowToast
 
 /** Runs the app of the page "Android" with a real server. */
 @RunWith(RobolectricTestRunner::class)
@@ -65,6 +66,13 @@ class PageTest {
             assertFalse(shadowOf(job).isRescheduleNeeded)
             assertEquals(listOf("tea" to 3, "milk" to 1, "bread" to 1), atServer())
             assertTrue(spaces.whenClosed().isDone)
+
+            val tea = document.read<Shopping>().items[0]
+            document.update { it.at("items", tea.id.toString(), "title").assign(7) }
+            screen.restart().resume()
+            until { "IncompatibleTypeException" in ShadowToast.getTextOfLatestToast().orEmpty() }
+            screen.pause().stop()
+            until { spaces.whenClosed().isDone }
         }
     }
 

@@ -15,8 +15,11 @@ import kotlin.uuid.Uuid
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.MutableStateFlow
 import kotlinx.coroutines.flow.SharingStarted
 import kotlinx.coroutines.flow.StateFlow
+import kotlinx.coroutines.flow.channelFlow
+import kotlinx.coroutines.flow.collectLatest
 import kotlinx.coroutines.flow.combine
 import kotlinx.coroutines.flow.map
 import kotlinx.coroutines.flow.stateIn
@@ -90,27 +93,42 @@ fun statusOf(report: SyncReport): String = when {
     else -> "All sent"
 }
 
-data class TodoState(val tasks: List<Task> = emptyList(), val status: String = "Loading")
+data class TodoState(val tasks: List<Task> = emptyList(), val status: String = "Loading", val failure: Throwable? = null)
 
 class TodoModel(private val space: Space, scope: CoroutineScope) {
     private val plan = space.document("plan")
     private val tasks = plan.items(Plan::tasks, Task::id)
+    private val failedEdit = MutableStateFlow<Throwable?>(null)
 
-    // This flow starts with null, so the status appears also if the plan cannot be read.
-    private val latest = plan.watch<Plan>().stateIn(scope, SharingStarted.WhileSubscribed(), null)
+    // The plan is read after each report, so a status never appears beside an older plan.
+    private val stored = channelFlow {
+        space.reports().collectLatest { report ->
+            space.watch("plan") { runCatching { plan.find<Plan>() } }.collect { read ->
+                val status = if (read.isSuccess) statusOf(report) else "The plan cannot be read"
+                send(TodoState(read.getOrNull()?.tasks.orEmpty(), status, read.exceptionOrNull()))
+            }
+        }
+    }
 
+    // A failed edit leaves nothing to send, so the report does not show it.
     val state: StateFlow<TodoState> =
-        combine(latest, space.reports()) { plan, report ->
-            TodoState(plan?.tasks.orEmpty(), statusOf(report))
+        combine(stored, failedEdit) { state, failure ->
+            if (failure == null) state else state.copy(status = "A change could not be saved", failure = failure)
         }.stateIn(scope, SharingStarted.WhileSubscribed(5_000), TodoState())
 
-    fun add(title: String) = space.submit { tasks.add(Task(title)) }
+    fun add(title: String) = edit { tasks.add(Task(title)) }
 
-    fun setTitle(id: Uuid, title: String) = space.submit { tasks.update(id) { it.copy(title = title) } }
+    fun setTitle(id: Uuid, title: String) = edit { tasks.update(id) { it.copy(title = title) } }
 
-    fun setDone(id: Uuid, done: Boolean) = space.submit { tasks.update(id) { it.copy(done = done) } }
+    fun setDone(id: Uuid, done: Boolean) = edit { tasks.update(id) { it.copy(done = done) } }
 
-    fun remove(id: Uuid) = space.submit { tasks.remove(id) }
+    fun remove(id: Uuid) = edit { tasks.remove(id) }
+
+    fun dismissFailure() {
+        failedEdit.value = null
+    }
+
+    private fun edit(changes: Space.() -> Unit) = space.submit({ failedEdit.value = it }, changes)
 }
 
 // snippet: kotlin-log-out

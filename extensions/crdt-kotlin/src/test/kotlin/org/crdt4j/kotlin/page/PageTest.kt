@@ -12,6 +12,7 @@ import kotlin.time.ExperimentalTime
 import kotlin.time.Instant
 import kotlin.uuid.ExperimentalUuidApi
 import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.ExperimentalCoroutinesApi
 import kotlinx.coroutines.cancel
 import kotlinx.coroutines.flow.first
@@ -19,6 +20,9 @@ import kotlinx.coroutines.flow.launchIn
 import kotlinx.coroutines.test.TestScope
 import kotlinx.coroutines.test.UnconfinedTestDispatcher
 import kotlinx.coroutines.test.runTest
+import kotlinx.coroutines.withContext
+import org.crdt4j.error.IncompatibleTypeException
+import org.crdt4j.error.LimitExceededException
 import org.crdt4j.kotlin.*
 import org.crdt4j.kotlin.page.second.Plan as SecondPlan
 import org.crdt4j.kotlin.page.second.Task as SecondTask
@@ -36,6 +40,8 @@ import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.io.TempDir
+import org.junit.jupiter.params.ParameterizedTest
+import org.junit.jupiter.params.provider.CsvSource
 
 /** Runs the code of the page "Kotlin" with files and a server on a socket, and checks that the page shows it. */
 @Tag("slow")
@@ -122,17 +128,43 @@ class PageTest {
     }
 
     @Test
-    fun theStatusAppearsAlsoIfTheFirstValueCannotBeRead() = withScreens {
+    fun theStatusSaysThatThePlanCannotBeRead() = withScreens {
         val space = phoneOf("ann").space("home")
         space.edit { document("plan").update { it.at("name").assign(7) } }
         assertTrue(runCatching { space.document("plan").find<Plan>() }.isFailure)
         val model = TodoModel(space, backgroundScope)
-        model.state.first { it == TodoState(status = "All sent") }
+        model.state.first { it.status == "The plan cannot be read" && it.failure is IncompatibleTypeException }
 
         space.edit { document("plan").update { it.at("name").assign("House") } }
         model.add("Buy milk")
 
-        model.state.first { it.tasks.size == 1 }
+        model.state.first { it.tasks.size == 1 && it.status == "All sent" }
+    }
+
+    @Test
+    fun aStoredPlanNeverAppearsAsEmptyAndSent() = patiently {
+        data.space("home").document("plan").write(Plan(tasks = List(50) { Task("Task $it") }))
+        repeat(5) { device ->
+            val space = phoneOf("user-$device").space("home")
+            repeat(10) { // the first opening follows the first login
+                val screen = CoroutineScope(Dispatchers.Unconfined)
+                val first = withContext(Dispatchers.Unconfined) { TodoModel(space, screen).state.first { it.status == "All sent" } }
+                screen.cancel()
+
+                assertEquals(50, first.tasks.size)
+            }
+        }
+    }
+
+    @Test
+    fun aFailedEditIsShownUntilItIsDismissed() = withScreens {
+        val model = TodoModel(phoneOf("ann").space("home"), backgroundScope)
+        model.add("x".repeat(20_000_000))
+        model.state.first { it.status == "A change could not be saved" && it.failure is LimitExceededException }
+
+        model.dismissFailure()
+
+        model.state.first { it == TodoState(status = "All sent") }
     }
 
     @Test
@@ -181,19 +213,21 @@ class PageTest {
         }
     }
 
-    @Test
-    fun theProgramPrintsWhatItSays_andEnds() {
-        val output = folder.resolve("output")
+    @ParameterizedTest
+    @CsvSource("Todo, program", "Dates, dates", "KtorServer, ktor")
+    fun theProgramPrintsWhatItSays_andEnds(name: String, subpackage: String) {
+        val (output, errors) = listOf("output", "errors").map(folder::resolve)
         val java = File(System.getProperty("java.home"), "bin/java").path
-        val program = ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "org.crdt4j.kotlin.page.program.TodoKt")
+        val program = ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "org.crdt4j.kotlin.page.$subpackage.${name}Kt")
             .apply { environment()["CLASSPATH"] = System.getProperty("java.class.path") }
             .redirectOutput(output)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(errors)
             .start()
         opened.addFirst(AutoCloseable { program.destroyForcibly() })
 
         assertTrue(program.waitFor(3, TimeUnit.MINUTES))
-        assertEquals(all("// prints (.*)", SOURCES.resolve("Todo.kt").readText()), output.readLines())
+        assertEquals(all("// prints (.*)", SOURCES.resolve("$name.kt").readText()), output.readLines(), errors.readText())
+        assertEquals(0, program.exitValue(), errors.readText())
     }
 
     @Test
