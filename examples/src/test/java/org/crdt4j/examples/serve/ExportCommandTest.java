@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ExportCommandTest {
 
     private static final List<String> NAMES =
-            List.of("notes", "team/c++ nötes", "..", "../up", ".hidden", "100% *?", "%41");
+            List.of("notes", "team/c++ nötes", "..", "../up", ".hidden", "100% *?", "%41", "nul", "Com1.v2.txt", "null");
 
     @TempDir
     Path folder;
@@ -99,6 +99,15 @@ final class ExportCommandTest {
     @Test
     void folder() {
         checkRoundTrip(folder.resolve("export").toString());
+    }
+
+    @Test
+    void namesThatWindowsReserves_areEncodedOnEverySystem() {
+        Path export = folder.resolve("export");
+        assertEquals(0, export("editors.db", export.toString()));
+        for (String file : List.of("%6Eul", "%43om1.v2.txt", "null")) {
+            assertTrue(Files.isRegularFile(export.resolve(file)), file);
+        }
     }
 
     @Test

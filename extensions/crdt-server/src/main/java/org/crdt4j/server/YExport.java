@@ -13,11 +13,13 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.spaces.Spaces;
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class YExport {
 
     private static final int PAGE = 500;
+
+    /* On Windows these names, also with an extension, are devices that keep no bytes. */
+    private static final Pattern DEVICE = Pattern.compile("(?i)(nul|con|prn|aux|(com|lpt)[0-9])(\\..*)?");
 
     /** Where the documents go. */
     private interface Target<E extends Exception> {
@@ -64,7 +69,8 @@ public final class YExport {
 
     /**
      * Writes a file for each document, which {@code Y.applyUpdate} reads. The name of the file is that of the document, encoded like a part
-     * of a URL. A document is refused if the file system cannot keep that name: it may be too long, or differ from another only in case.
+     * of a URL. In a name that Windows reserves, such as {@code nul}, the first letter is encoded too. A document is refused if the file
+     * system cannot keep that name: it may be too long, or differ from another only in case.
      *
      * @param folder is created if it is missing
      * @throws IOException if the folder is not empty, or cannot be written
@@ -78,12 +84,16 @@ public final class YExport {
         return export((name, update) -> writeFile(folder.resolve(fileName(name)), update));
     }
 
-    /* An import leaves out names that begin with a dot, and Windows allows no asterisk. */
+    /* An import leaves out names that begin with a dot. Windows allows no asterisk, and drops a dot at the end. The names are the same on
+     * all systems, so that a folder can be copied to Windows. */
     private static String fileName(String document) {
-        return URLEncoder.encode(document, StandardCharsets.UTF_8)
+        String name = URLEncoder.encode(document, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A")
                 .replaceAll("^\\.|\\.$", "%2E");
+        return DEVICE.matcher(name).matches()
+                ? "%" + HexFormat.of().withUpperCase().toHexDigits((byte) name.charAt(0)) + name.substring(1)
+                : name;
     }
 
     private static @Nullable String writeFile(Path file, byte[] update) throws IOException {
