@@ -140,16 +140,16 @@ final class Directory {
 
     /** Deletes an unfinished snapshot, and the journal that was prepared for it. */
     void deleteUncommitted(long generation) throws IOException {
-        Files.deleteIfExists(temporarySnapshot());
-        Files.deleteIfExists(journal(generation + 1));
+        Disk.delete(temporarySnapshot());
+        Disk.delete(journal(generation + 1));
     }
 
     /** Deletes the files of all other generations, and an unfinished snapshot. */
     void deleteOthers(long generation) throws IOException {
         deleteBefore(generation);
-        Files.deleteIfExists(temporarySnapshot());
+        Disk.delete(temporarySnapshot());
         for (Path file : filesOf(number -> number > generation)) {
-            Files.delete(file);
+            Disk.delete(file);
         }
     }
 

@@ -2,10 +2,8 @@
 package org.crdt4j.net.storage;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
@@ -164,12 +162,7 @@ final class DirectoryFingerprint {
         long now = Files.getLastModifiedTime(file).to(TimeUnit.SECONDS);
         Files.setLastModifiedTime(
                 file, FileTime.from(now / TIME_RESOLUTION_SECONDS * TIME_RESOLUTION_SECONDS, TimeUnit.SECONDS));
-        Interrupts.defer(() -> {
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                channel.force(true);
-                return true;
-            }
-        });
+        Disk.force(file);
     }
 
     /** Returns whether inode numbers survive a remount on this type of file system. */

@@ -53,7 +53,7 @@ final class LostTail {
     /* A second name needs no room. The content stays as it is, because the replica continues in a new generation. */
     private static Path keep(Path file) throws IOException {
         Path kept = file.resolveSibling("damaged-" + file.getFileName());
-        Files.deleteIfExists(kept);
+        Disk.delete(kept);
         try {
             return Files.createLink(kept, file);
         } catch (IOException | UnsupportedOperationException noLinks) {

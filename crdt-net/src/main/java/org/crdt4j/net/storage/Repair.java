@@ -98,9 +98,9 @@ final class Repair {
     /* If this is interrupted, the next repair completes it. */
     private void deleteAll() throws IOException {
         directory.deleteOthers(0);
-        Files.deleteIfExists(directory.path().resolve(StateFile.NAME));
+        Disk.delete(directory.path().resolve(StateFile.NAME));
         disk.forceDirectory(directory.path());
-        Files.deleteIfExists(directory.path().resolve(UNFINISHED));
+        Disk.delete(directory.path().resolve(UNFINISHED));
     }
 
     private Path write(JournalScan scan, Path file, Path snapshot) throws IOException {

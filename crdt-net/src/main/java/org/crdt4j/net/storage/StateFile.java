@@ -131,7 +131,7 @@ record StateFile(Kind kind, long generation, long end, long boot, long machine, 
     /** Replaces the file atomically and durably. */
     void write(Disk disk, Path directory) throws IOException {
         Path temporary = directory.resolve(TEMPORARY);
-        Files.deleteIfExists(temporary);
+        Disk.delete(temporary);
         try (Disk.OpenFile opened = disk.open(temporary)) {
             ByteBuffer bytes = ByteBuffer.allocate(BYTES)
                     .putLong(MAGIC)

@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param cleanlyClosed whether it was closed the last time, or is new; false after a crash
  * @param records how many records there are after the snapshot
- * @param copied whether this is a copy of the directory, whose original may still be in use
+ * @param copied whether this is a copy of the directory, whose original may still be in use; false where {@link DurableStorage} cannot
+ *     detect a copy, as on Windows
  * @param damagedTail the end of the journal that was discarded, if there is one
  */
 public record StorageReport(boolean cleanlyClosed, long records, boolean copied, Optional<DamagedTail> damagedTail) {
