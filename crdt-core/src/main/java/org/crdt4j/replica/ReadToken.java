@@ -34,7 +34,7 @@ public final class ReadToken {
 
     /**
      * Returns a text of digits, letters and {@code .=,~}, for a header, a cookie or a parameter. It is the text of the replica's version, with
-     * 20 to 30 characters for each writer, and up to 60 more for each writer of which a change is missing.
+     * 20 to 30 characters for each writer, and up to 60 more for each writer, even a retired one, of which a change is missing or was lost.
      */
     @JsonValue
     public String toText() {

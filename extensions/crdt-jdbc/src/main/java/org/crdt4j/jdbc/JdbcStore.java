@@ -87,7 +87,8 @@ public final class JdbcStore implements Store {
     }
 
     /**
-     * Opens a store in a file of SQLite. The file, its directory and the tables are created if they are missing.
+     * Opens a store in a file of SQLite. The file, its directory and the tables are created if they are missing. The file must be on a
+     * local disk, because the write-ahead log of SQLite is not safe on a network drive.
      *
      * <p>The store makes the file smaller when a quarter of it or more is unused. It checks that at the start, after it has written a
      * snapshot, and after a space was deleted. The content of a deleted space is overwritten, and leaves the {@code -wal} file as soon
