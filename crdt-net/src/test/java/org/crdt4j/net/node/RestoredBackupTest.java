@@ -26,8 +26,10 @@ import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Storage;
+import org.crdt4j.testing.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,6 +99,14 @@ final class RestoredBackupTest {
         }
     }
 
+    private static void assertRepaired(int lives, Replica back, Replica peer) throws InterruptedException {
+        Await.until(
+                "both have all orders",
+                () -> Stream.of(back, peer).allMatch(each -> each.set("orders").size() == lives * WRITES));
+        assertWrites(lives, back, peer);
+        assertEquals(1, back.stats().divergences());
+    }
+
     private static void assertWrites(int lives, Replica... replicas) throws InterruptedException {
         for (Replica one : replicas) {
             for (Replica other : replicas) {
@@ -130,7 +140,11 @@ final class RestoredBackupTest {
                 write(back, "life" + life);
                 try (GossipNode backNode = start(back, seed)) {
                     assertTrue(backNode.awaitPeers(1, TIMEOUT));
-                    assertAll(life, back, eu);
+                    if (OS.WINDOWS.isCurrentOs()) { // the storage cannot notice the restore, so the replicas have to
+                        assertRepaired(life, back, eu);
+                    } else {
+                        assertAll(life, back, eu);
+                    }
                 }
                 back.close();
             }
