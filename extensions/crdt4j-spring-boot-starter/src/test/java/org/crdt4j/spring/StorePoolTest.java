@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,14 +43,16 @@ final class StorePoolTest {
     void store_hasConnectionsWhileRequestsHoldAllOfTheirs() throws SQLException {
         try (HikariDataSource application = pool(2)) {
             application.setConnectionInitSql("create temp table session as select 7");
-            application.getConnection();
-            application.getConnection();
+            List<Connection> ofRequests = List.of(application.getConnection(), application.getConnection());
             StorePool own = StorePool.beside(
                     new TransactionAwareDataSourceProxy(new LazyConnectionDataSourceProxy(application)), 1, false);
             assertEquals(7, new JdbcTemplate(own.source()).queryForObject("select * from session", Integer.class));
             own.close();
             assertThrows(SQLException.class, own.source()::getConnection);
             assertFalse(application.isClosed());
+            for (Connection connection : ofRequests) {
+                connection.close(); // the pool would leave it open, and Windows could not delete the file
+            }
         }
     }
 
