@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
 public final class ScannedFiles extends FileSystemProvider {
 
     /** The reason that Windows gives for a sharing violation. */
-    public static final String IN_USE = "The process cannot access the file because it is being used by another process";
+    public static final String IN_USE =
+            "The process cannot access the file because it is being used by another process";
 
     private static final FileSystemProvider REAL = FileSystems.getDefault().provider();
 
@@ -130,8 +131,8 @@ public final class ScannedFiles extends FileSystemProvider {
     }
 
     @Override
-    public SeekableByteChannel newByteChannel(Path file, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
-            throws IOException {
+    public SeekableByteChannel newByteChannel(
+            Path file, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
         return newFileChannel(file, options, attributes);
     }
 
@@ -189,7 +190,8 @@ public final class ScannedFiles extends FileSystemProvider {
     }
 
     @Override
-    public <A extends BasicFileAttributes> A readAttributes(Path file, Class<A> type, LinkOption... options) throws IOException {
+    public <A extends BasicFileAttributes> A readAttributes(Path file, Class<A> type, LinkOption... options)
+            throws IOException {
         return REAL.readAttributes(real(file), type, options);
     }
 

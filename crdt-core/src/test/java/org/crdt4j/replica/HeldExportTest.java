@@ -63,8 +63,9 @@ final class HeldExportTest {
     @Tag("slow")
     void earlierExportThatStaysHeld_isNamedAndKept() {
         files.hold("backup", Integer.MAX_VALUE);
-        String message = assertThrows(UncheckedIOException.class, () -> eu.exportTo(backup)).getMessage();
-        assertTrue(message.contains(backup + " cannot be changed, probably because another program"), message);
+        String message = assertThrows(UncheckedIOException.class, () -> eu.exportTo(backup))
+                .getMessage();
+        assertTrue(message.contains(backup + " is probably held by another program"), message);
         assertEquals(1, exportedOrders());
         assertFalse(Files.exists(directory.resolve("backup.part")));
     }

@@ -100,8 +100,9 @@ final class HeldFilesTest {
         Replica replica = open();
         replica.counter("orders").increment();
         files.hold(name, Integer.MAX_VALUE);
-        String message = assertThrows(UncheckedIOException.class, replica::close).getMessage();
-        assertTrue(message.contains(home.resolve(name) + " cannot be changed"), message);
+        String message =
+                assertThrows(UncheckedIOException.class, replica::close).getMessage();
+        assertTrue(message.contains(home.resolve(name) + " is probably held"), message);
         assertTrue(message.contains("virus scanner"), message);
         assertFalse(message.contains("check the disk"), message);
         files.hold(name, 0);
@@ -111,7 +112,8 @@ final class HeldFilesTest {
     @Test
     @EnabledOnOs(OS.WINDOWS)
     void realHandleOfAReader_onlyDelaysTheClose() throws Exception {
-        Replica replica = Replica.builder("eu").storage(DurableStorage.open(home)).open();
+        Replica replica =
+                Replica.builder("eu").storage(DurableStorage.open(home)).open();
         replica.counter("orders").increment();
         FutureTask<?> closing = new FutureTask<>(replica::close, null);
         Thread closer = new Thread(closing);

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ExportCommandTest {
 
-    private static final List<String> NAMES =
-            List.of("notes", "team/c++ nötes", "..", "../up", ".hidden", "100% *?", "%41", "nul", "Com1.v2.txt", "null");
+    private static final List<String> NAMES = List.of(
+            "notes", "team/c++ nötes", "..", "../up", ".hidden", "100% *?", "%41", "nul", "Com1.v2.txt", "null");
 
     @TempDir
     Path folder;
