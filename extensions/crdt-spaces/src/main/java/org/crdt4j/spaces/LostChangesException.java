@@ -6,6 +6,9 @@ import org.crdt4j.replica.ReplicaObjects;
 /**
  * Changes of a space were dropped before they were confirmed. The futures of {@link Space#confirm} fail with it, and {@link
  * SpacesBuilder#onLost} gets it. The last commit may have reached the store all the same, so look before you repeat a change.
+ *
+ * <p>{@code onLost} also gets it if a failover or a restore has lost confirmed changes of a loaded space that cannot be stored again. The
+ * message then says so.
  */
 public final class LostChangesException extends RuntimeException {
 
@@ -67,6 +70,14 @@ public final class LostChangesException extends RuntimeException {
         String message = "space '" + space + "' has returned to the state of the server, whose database was restored."
                 + " If this device has made changes that the server lacks, they are kept: see sync().setAside()";
         return new LostChangesException(message, space, Reason.FENCED, copy, true);
+    }
+
+    /** Reports confirmed changes that the database has lost, and that this process cannot store again. */
+    static LostChangesException ofConfirmed(String space, Reason reason, ReplicaObjects copy) {
+        String message =
+                "confirmed changes of space '" + space + "' were lost in a failover or a restore of the database."
+                        + " This process cannot store them again, so they were dropped, together with any unconfirmed ones";
+        return new LostChangesException(message, space, reason, copy, false);
     }
 
     boolean followsRestore() {

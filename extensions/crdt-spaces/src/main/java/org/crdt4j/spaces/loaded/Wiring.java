@@ -28,4 +28,7 @@ public interface Wiring {
 
     /** Creates the exception that reports lost changes. */
     LostChangesException loss(String space, LostChangesException.Reason reason, ReplicaObjects copy);
+
+    /** Creates the exception that reports confirmed changes which a restore has lost. */
+    LostChangesException lossOfConfirmed(String space, LostChangesException.Reason reason, ReplicaObjects copy);
 }

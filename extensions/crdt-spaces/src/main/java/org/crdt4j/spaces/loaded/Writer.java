@@ -14,12 +14,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
+import org.crdt4j.spaces.lease.OwnCommits;
 import org.crdt4j.spaces.log.AuthorMarks;
 import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.Entries;
@@ -44,7 +46,7 @@ public final class Writer implements Runnable {
     /* After a failover, the first attempts may get connections to the former primary. */
     private static final int LAST_RENEWAL_ATTEMPTS = 3;
 
-    private record Packed(LoadedSpace loaded, Unconfirmed.Batch batch, long bytes) {}
+    private record Packed(LoadedSpace loaded, Unconfirmed.Batch batch, long bytes, int checksum) {}
 
     private record Doubt(HeldLease held, String space, Store.Head known) {}
 
@@ -244,15 +246,11 @@ public final class Writer implements Runnable {
             held.renewed(begun);
             renewAt = begun.nanos() + renewalNanos;
             if (open.stream().anyMatch(doubt -> hasGoneBack(doubt.known, heads.get(doubt.space)))) {
-                held.endByLostCommits();
-                fence(held, "the log of a space has gone back");
+                fence(held, held::endByLostCommits, "the log of a space has gone back");
                 held.lease.release();
             }
         } catch (FencedException fenced) {
-            if (fenced.restored()) {
-                held.endByRestore();
-            }
-            fence(held, String.valueOf(fenced.getMessage()));
+            fence(held, fenced.restored() ? held::endByRestore : held::end, String.valueOf(fenced.getMessage()));
             taken.forEach(this::replace); // one that is still being loaded is not in the cache
         }
         forget(open);
@@ -288,7 +286,8 @@ public final class Writer implements Runnable {
             String author = Objects.requireNonNullElse(run.author(), processName);
             changes.add(new Store.Change(author, Entries.pack(joined)));
         }
-        commit.packed.add(new Packed(loaded, batch, bytes));
+        int checksum = OwnCommits.checksum(changes.get(changes.size() - 1).data());
+        commit.packed.add(new Packed(loaded, batch, bytes, checksum));
         Map<String, byte[]> marks = loaded.beginCommit(batch);
         batch.authors().forEach(author -> authorMarks.addTo(marks, loaded.name(), author));
         commit.appends.put(
@@ -303,7 +302,8 @@ public final class Writer implements Runnable {
             Store.Head head = heads.get(each.loaded.name());
             if (head == null) {
                 deleted(each.loaded);
-            } else if (!each.loaded.endCommit(each.batch, each.bytes, head) || each.loaded.hasStopped()) {
+            } else if (!each.loaded.endCommit(each.batch, each.bytes, each.checksum, head)
+                    || each.loaded.hasStopped()) {
                 refresh.accept(each.loaded.name());
             }
         }
@@ -324,14 +324,32 @@ public final class Writer implements Runnable {
         replace(loaded);
     }
 
-    private void fence(HeldLease held, String reason) {
-        held.end();
+    private void fence(HeldLease held, Runnable end, String reason) {
+        Set<String> loadedBefore = loadedBeforeRestore(held);
+        end.run();
         diagnostics.fenced(reason);
+        reportLostCommits(held, loadedBefore);
         for (LoadedSpace loaded : cache.values()) {
             if (loaded.lease() == held) {
                 replace(loaded);
             }
         }
+    }
+
+    /* The loaded spaces are stored again, or report their own loss. */
+    private void reportLostCommits(HeldLease held, Set<String> loadedBefore) {
+        Map<Boolean, List<String>> byBeingLoaded =
+                held.afterRestore().lost().stream().collect(Collectors.partitioningBy(loadedBefore::contains));
+        diagnostics.lostCommitsOfLoaded(byBeingLoaded.getOrDefault(true, List.of()));
+        diagnostics.lostCommitsOfUnloaded(byBeingLoaded.getOrDefault(false, List.of()));
+    }
+
+    /* Returns the loaded spaces that have all commits of a lease. Once it has ended, other threads replace them. */
+    private Set<String> loadedBeforeRestore(HeldLease held) {
+        return cache.values().stream()
+                .filter(loaded -> loaded.lease() == held && loaded.wasReadBeforeRestore())
+                .map(LoadedSpace::name)
+                .collect(Collectors.toSet());
     }
 
     private void replace(LoadedSpace loaded) {

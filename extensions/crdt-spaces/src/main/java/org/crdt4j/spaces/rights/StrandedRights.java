@@ -8,11 +8,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.InsufficientRightsException;
 import org.crdt4j.platform.Hex;
-import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.loaded.LoadedSpace;
@@ -46,7 +44,6 @@ public final class StrandedRights {
     private final Settings settings;
     private final Store store;
     private final Diagnostics diagnostics;
-    private final AtomicLong warnings = new AtomicLong();
     private volatile @Nullable Identities known;
 
     public StrandedRights(Settings settings, Store store, Diagnostics diagnostics) {
@@ -103,8 +100,8 @@ public final class StrandedRights {
                 owners.stream()
                         .filter(owner -> becomeHeir(loaded, owner, former))
                         .forEach(loaded.replica()::reclaimRights);
-            } else if (!owners.isEmpty() && Long.bitCount(warnings.incrementAndGet()) == 1) {
-                Diagnostics.LOGGER.log(Level.WARNING, "in space '" + loaded.name() + "', " + ADVICE);
+            } else if (!owners.isEmpty()) {
+                diagnostics.warn("in space '" + loaded.name() + "', " + ADVICE);
             }
         } catch (StoreException unreachable) {
             diagnostics.failed("the identities cannot be read now", unreachable);

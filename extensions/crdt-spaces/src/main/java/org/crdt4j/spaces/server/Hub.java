@@ -29,6 +29,7 @@ import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.threads.LogLimit;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,7 @@ public final class Hub implements SocketEndpoint {
     private final Subscription replacements;
     private final AtomicLong ticks = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
+    private final LogLimit logLimit = new LogLimit();
     private volatile boolean isClosed;
 
     /* A round of polling takes one query in each tick. The queue of the trigger owns the iterator. */
@@ -226,11 +228,11 @@ public final class Hub implements SocketEndpoint {
         return new Output().count(SIGNAL).count(kind).number(id).raw(content).toBytes();
     }
 
-    /** Logs at growing intervals, since clients can cause failures at will. */
+    /** Warns of each kind of problem once a minute, since clients can cause failures at will. */
     void failed(String problem, Throwable failure) {
         long count = failures.incrementAndGet();
         if (!isClosed) {
-            Level level = Long.bitCount(count) == 1 ? Level.WARNING : Level.DEBUG;
+            Level level = logLimit.admits(problem) ? Level.WARNING : Level.DEBUG;
             LOGGER.log(level, problem + " (failure " + count + ")", failure);
         }
     }

@@ -255,6 +255,12 @@ final class Story {
         stopped.forEach(server -> world.kill(server.run));
         world.note(() -> "  back to " + times.get(backup));
         world.database.restore(backup);
+        if (world.agenda.random("failover").nextBoolean()) {
+            world.count("long failovers");
+            world.servers.stream()
+                    .filter(server -> !stopped.contains(server))
+                    .forEach(server -> server.run.stepped().outlastLease());
+        }
         model.databaseRestored(backup);
         wasRestored = true;
         world.devices.forEach(device -> World.SPACES.forEach(space -> model.allowDrop(device.name, space)));
