@@ -4,6 +4,8 @@ package org.crdt4j.jdbc;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.crdt4j.spaces.store.QuietFollower.Backlog;
 
 /** The statements with which a store serves the readers of its feed, beyond the pages themselves. */
@@ -26,6 +28,12 @@ final class Feed {
     private static final String IN_BACKLOG = "select count(*) from crdt_space"
             + " where (dirty or (feed <> 0 and feed > ? - (select epoch from crdt_store)))"
             + " and space in (?" + ", ?".repeat(FollowerQueue.PAGE - 1) + ")";
+
+    private static final String REPORTED_AGAIN = """
+            select space, feed + (select epoch from crdt_store) from crdt_space
+            where feed <> 0 and feed > ? - (select epoch from crdt_store) and feed <= ? - (select epoch from crdt_store)
+                and millis < (select epoch / 1000 from crdt_store)
+            """;
 
     private Feed() {}
 
@@ -50,6 +58,11 @@ final class Feed {
         return session.query(
                         BACKLOG.replace("{now}", now), backlog, after, upTo, upTo == Long.MAX_VALUE, prefix, prefix)
                 .get(0);
+    }
+
+    static Map<String, Long> reportedAgain(Session session, long after, long upTo) throws SQLException {
+        return session.query(REPORTED_AGAIN, row -> Map.entry(row.getString(1), row.getLong(2)), after, upTo).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     static int reportAgain(Session session, String now, String space) throws SQLException {

@@ -22,7 +22,8 @@ final class FollowerDatabase implements FollowerQueue.Steps {
      */
     private static final String BEGIN = "set transaction isolation level read committed;"
             + " set local idle_in_transaction_session_timeout = {millis};"
-            + " select current_setting('transaction_read_only')::boolean, " + atMost("statement_timeout", "{millis}");
+            + " select current_setting('transaction_read_only')::boolean, "
+            + Postgres.atMost("statement_timeout", "{millis}");
 
     private final String name;
     private final SpaceFollower.Transactions transactions;
@@ -64,16 +65,10 @@ final class FollowerDatabase implements FollowerQueue.Steps {
                         inTransaction(true, session -> session.text("select current_setting('server_encoding')")));
     }
 
-    /** Returns an expression that lowers a timeout until the transaction ends, unless the application has set a lower one. */
-    private static String atMost(String setting, String millis) {
-        return "case when current_setting('" + setting + "')::interval not between '1 ms' and '" + millis
-                + " ms' then set_config('" + setting + "', '" + millis + "', true) end";
-    }
-
     /** Limits how long the further statements of a transaction wait for a lock. */
     void limitLockWaits(Session session, Duration time) throws SQLException {
         if (kind == Database.POSTGRESQL) {
-            session.execute("select " + atMost("lock_timeout", String.valueOf(time.toMillis())));
+            session.execute("select " + Postgres.atMost("lock_timeout", String.valueOf(time.toMillis())));
         }
     }
 

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +22,8 @@ import org.crdt4j.spaces.store.Store;
  * <p>A space waits from the time of its change, which the store knows. But a new follower has not kept the spaces waiting that were changed
  * before it existed. So the spaces of its first page wait from now. A follower collects the whole feed before it handles a space, and a page
  * waits no longer than the spaces before it in the table, which carries that time on to the further pages at any process.
+ *
+ * <p>After a restore or a failover, the feed reports all spaces again. Those that have not changed since are old, and wait behind the others.
  */
 final class FollowerQueue {
 
@@ -29,6 +32,9 @@ final class FollowerQueue {
 
     /* If spaces change faster than they are collected, the handler gets its turn after so many pages. */
     private static final int MAX_PAGES_IN_A_ROW = 1_000;
+
+    /* A follower that never runs out of new changes has to finish the old spaces too. */
+    static final int MAX_NEW_IN_A_ROW = 20;
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
@@ -68,6 +74,7 @@ final class FollowerQueue {
     private final Supplier<Store> store;
     private final long created = System.nanoTime();
     private final AtomicInteger pagesInARow = new AtomicInteger();
+    private final AtomicInteger newInARow = new AtomicInteger();
 
     /** Registers the follower in the database. */
     FollowerQueue(String name, String prefix, FollowerTables tables, Steps steps, Supplier<Store> store) {
@@ -143,13 +150,19 @@ final class FollowerQueue {
             return Progress.DONE;
         }
         Duration waited = page.spaces.isEmpty() ? Duration.ZERO : waitOf(from, page);
+        Map<String, Long> old = page.spaces.isEmpty() ? Map.of() : store.get().reportedAgain(from, page.end);
         Progress progress = steps.write(session -> {
             if (!tables.lock(session)) {
                 return Progress.BUSY;
             } else if (tables.advance(session, from, page.end)) {
                 long since = tables.timeBefore(session, waited);
                 for (String space : page.spaces) {
-                    entry.add(session, space, since);
+                    Long position = old.get(space);
+                    if (position == null) {
+                        entry.add(session, space, since);
+                    } else {
+                        tables.reportedAgain(session, space, since, position);
+                    }
                 }
             }
             return page.isFull || tables.position(session) < page.end ? Progress.AGAIN : Progress.DONE;
@@ -158,6 +171,21 @@ final class FollowerQueue {
             pagesInARow.set(0);
         }
         return progress;
+    }
+
+    /** Returns some spaces whose turn it is. */
+    List<Waiting> next(int limit) {
+        return steps.read(session -> {
+            boolean isTurnOfOld = newInARow.get() >= MAX_NEW_IN_A_ROW;
+            List<Waiting> changed = isTurnOfOld ? List.of() : tables.due(session, limit);
+            if (!changed.isEmpty()) {
+                newInARow.incrementAndGet();
+                return changed;
+            }
+            newInARow.set(0);
+            List<Waiting> old = tables.old(session, limit);
+            return old.isEmpty() && isTurnOfOld ? tables.due(session, limit) : old;
+        });
     }
 
     /** Returns whether so many pages have followed each other that the waiting spaces have to come first for once. */

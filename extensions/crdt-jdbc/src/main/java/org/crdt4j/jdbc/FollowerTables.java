@@ -93,8 +93,23 @@ final class FollowerTables {
     /** Lets a space that has changed at some time wait for an attempt, which is due now. */
     void changed(Session session, String space, long since) throws SQLException {
         String sql = INSERT + "?, " + now + ", 0, null)"
-                + " on conflict (follower, space) do update set due = excluded.due where waiting.due > excluded.due";
-        session.update(sql, name, storesAllText ? space : StorableText.keyOf(session, space), since);
+                + " on conflict (follower, space) do update set due = excluded.due"
+                + " where waiting.due > excluded.due or waiting.due < 0";
+        session.update(sql, name, keyOf(session, space), since);
+    }
+
+    /**
+     * Lets a space wait that the feed has reported again after a restore. Its row has the negative position as its time, which every release
+     * takes for due. A space that is waiting already keeps its place.
+     */
+    void reportedAgain(Session session, String space, long since, long position) throws SQLException {
+        String sql =
+                INSERT + "?, ?, 0, null) on conflict (follower, space) do update set changes = waiting.changes + 1";
+        session.update(sql, name, keyOf(session, space), since, -position);
+    }
+
+    private String keyOf(Session session, String space) throws SQLException {
+        return storesAllText ? space : StorableText.keyOf(session, space);
     }
 
     /** Lets a space that has changed wait until it is quiet. One that is failing keeps its pause, or each keystroke would end that. */
@@ -110,14 +125,23 @@ final class FollowerTables {
         return session.query("select " + now, row -> row.getLong(1)).get(0) - time.toMillis();
     }
 
-    /** Returns the spaces that are due and that no call holds, first those that have been due for longest. */
-    List<String> free(Session session, int limit) throws SQLException {
-        String sql = "select space from crdt_follower_space where follower = ? and due <= (select " + now
-                + ") and held_until <= (select " + now + ") order by due limit ?";
-        return session.query(sql, row -> row.getString(1), name, limit);
+    /** Returns the changed spaces that are due and that no call holds, first those that have been due for longest. */
+    List<Waiting> due(Session session, int limit) throws SQLException {
+        return free(session, "due >= 0 and due <= (select " + now + ")", limit);
     }
 
-    /** Takes a space for one call, unless it is no longer {@linkplain #free free}. */
+    /** Returns the spaces that were only reported again and that no call holds, first those that were changed last. */
+    List<Waiting> old(Session session, int limit) throws SQLException {
+        return free(session, "due < 0", limit);
+    }
+
+    private List<Waiting> free(Session session, String condition, int limit) throws SQLException {
+        String sql = "select space, failures from crdt_follower_space where follower = ? and " + condition
+                + " and held_until <= (select " + now + ") order by due limit ?";
+        return session.query(sql, row -> new Waiting(row.getString(1), row.getInt(2)), name, limit);
+    }
+
+    /** Takes a space for one call, unless it is no longer due or another call holds it. */
     Optional<Held> hold(Session session, String space, long holder, Duration time) throws SQLException {
         session.update(
                 "update crdt_follower_space set holder = ?, held_until = " + now + " + ?"
@@ -153,14 +177,6 @@ final class FollowerTables {
     boolean release(Session session, Held held) throws SQLException {
         String sql = "update crdt_follower_space set holder = 0, held_until = 0" + OF_HOLDER;
         return session.update(sql, name, held.waiting.key, held.holder) == 1;
-    }
-
-    /** Returns the space whose attempt has been due for longest. */
-    Optional<Waiting> next(Session session) throws SQLException {
-        String sql = "select space, failures from crdt_follower_space where follower = ? and due <= (select " + now
-                + ") order by due limit 1";
-        return session.query(sql, row -> new Waiting(row.getString(1), row.getInt(2)), name).stream()
-                .findFirst();
     }
 
     /** Returns whether a space still waits, and no other process has tried it in the meantime. */

@@ -76,8 +76,8 @@ final class Following {
         }
         long start = System.nanoTime();
         while (goesOn.getAsBoolean()) {
-            Optional<Waiting> next = database.read(tables::next);
-            if (next.isEmpty() || handle(next.orElseThrow(), true) == Progress.BUSY) {
+            List<Waiting> next = queue.next(1);
+            if (next.isEmpty() || handle(next.get(0), true) == Progress.BUSY) {
                 return false;
             } else if (System.nanoTime() - start > ROUND_NANOS) {
                 break;

@@ -65,6 +65,10 @@ public final class JdbcStore implements Store {
      * and the commit is repeated on another. The store also aborts a connection to a standby and tries others, and throws {@link
      * StoreException} if it finds none to the primary.
      *
+     * <p>Only the driver can limit a login, so set its {@code socketTimeout}. Otherwise the store can only log that it is waiting for a
+     * connection. A call waits for a locked table for nine tenths of the network timeout, and for a locked row for at most 20 seconds. A lower
+     * {@code lock_timeout} of the server or the connection counts for both; the store reads it once a minute.
+     *
      * <p>A notification follows its commit in a transaction of its own, so commits do not wait for each other. Each notification and
      * each signal takes a transaction id.
      *
@@ -231,6 +235,12 @@ public final class JdbcStore implements Store {
         return call(
                 "read the feed",
                 ready -> ready.read(session -> Feed.backlog(session, ready.now(), prefix, after, upTo)));
+    }
+
+    @InternalApi
+    @Override
+    public Map<String, Long> reportedAgain(long after, long upTo) {
+        return query("read the feed", session -> Feed.reportedAgain(session, after, upTo));
     }
 
     /** Returns how many of some spaces are in the backlog after a position. Unlike {@link #feed}, it never waits for a writer. */

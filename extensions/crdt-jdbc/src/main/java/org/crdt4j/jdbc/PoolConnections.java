@@ -32,8 +32,7 @@ final class PoolConnections implements Connections {
     /** The speed of sending that is assumed at first, 1 MB/s. */
     private static final int BYTES_PER_MILLI = 1_000;
 
-    private final DataSource pool;
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final ConnectionSource pool;
     private final AtomicLong served = new AtomicLong();
 
     /** Runs large requests. It has no thread while there are none, and so needs no shutdown. */
@@ -47,7 +46,7 @@ final class PoolConnections implements Connections {
     private volatile boolean lacksPrimary;
 
     PoolConnections(DataSource pool) {
-        this.pool = pool;
+        this.pool = new ConnectionSource(pool);
     }
 
     @Override
@@ -137,7 +136,7 @@ final class PoolConnections implements Connections {
 
     /** Returns whether a thread is waiting for a connection. */
     boolean isAwaited() {
-        return waiting.get() > 0;
+        return pool.isAwaited();
     }
 
     /** Returns how many connections the pool has given so far. */
@@ -146,14 +145,9 @@ final class PoolConnections implements Connections {
     }
 
     private BorrowedConnection borrow() throws SQLException {
-        waiting.incrementAndGet();
-        try {
-            BorrowedConnection connection = BorrowedConnection.from(pool);
-            served.incrementAndGet();
-            return connection;
-        } finally {
-            waiting.decrementAndGet();
-        }
+        BorrowedConnection connection = pool.borrow(BorrowedConnection.DEFAULT_TIMEOUT_MILLIS);
+        served.incrementAndGet();
+        return connection;
     }
 
     @Override

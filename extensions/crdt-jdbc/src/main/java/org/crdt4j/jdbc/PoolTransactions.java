@@ -7,15 +7,18 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 /** Runs each transaction of a follower on a connection of the application's pool, and gives that back as it came. */
-record PoolTransactions(DataSource pool, Duration timeout) implements SpaceFollower.Transactions {
+record PoolTransactions(ConnectionSource pool, Duration timeout) implements SpaceFollower.Transactions {
 
     /* The server's own timeout comes first, because it ends the statement and keeps the connection. */
     private static final int MARGIN_MILLIS = 5_000;
 
+    PoolTransactions(DataSource pool, Duration timeout) {
+        this(new ConnectionSource(pool), timeout);
+    }
+
     @Override
     public void run(Work work) throws SQLException {
-        try (BorrowedConnection borrowed =
-                        BorrowedConnection.from(pool, Math.toIntExact(timeout.toMillis()) + MARGIN_MILLIS);
+        try (BorrowedConnection borrowed = pool.borrow(Math.toIntExact(timeout.toMillis()) + MARGIN_MILLIS);
                 Session session = borrowed.openSession()) {
             Connection connection = session.connection();
             connection.setAutoCommit(false);

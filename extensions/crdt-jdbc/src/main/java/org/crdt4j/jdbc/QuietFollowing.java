@@ -11,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.crdt4j.jdbc.FollowerTables.Held;
+import org.crdt4j.jdbc.FollowerTables.Waiting;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.ApplicationCode;
@@ -121,7 +122,8 @@ final class QuietFollowing implements QuietFollower {
         if (room <= 0) {
             return;
         }
-        for (String space : steps.read(session -> tables.free(session, room))) {
+        for (Waiting waiting : queue.next(room)) {
+            String space = waiting.key();
             if (!isClosed && !isRunning(space)) {
                 long holder = JdbcLease.RANDOM.nextLong() | 1;
                 Optional<Held> taken = steps.write(session -> tables.hold(session, space, holder, plan.takeover()));

@@ -110,6 +110,71 @@ abstract class FollowerCases {
         return rows("select space || '=' || items from carts order by space");
     }
 
+    /** Stops the process, and lets the next one find a database that was restored an instant after its last change. */
+    private void restore(String... statements) throws SQLException {
+        spaces.close();
+        execute("update crdt_space set millis = millis - 1000");
+        execute("delete from crdt_identity");
+        for (String statement : statements) {
+            execute(statement);
+        }
+        spaces = process();
+    }
+
+    @Test
+    void restoreOfOnlyTheData_hidesNoChange() throws SQLException {
+        SpaceFollower before = start(FollowerCases::copy);
+        for (String item : List.of("milk", "tea", "rice")) {
+            add("user/ann", item);
+            before.catchUp();
+        }
+        restore("update crdt_store set epoch = 0, feed = 0");
+        SpaceFollower after = start(FollowerCases::copy);
+        after.catchUp();
+
+        add("user/ann", "salt");
+        after.catchUp();
+
+        assertEquals(List.of("user/ann=4"), view());
+    }
+
+    @Test
+    void afterASwitchover_newChangesComeFirst_andThenTheOldSpacesThatChangedLast() throws SQLException {
+        SpaceFollower before = start(FollowerCases::copy);
+        for (String user : List.of("ann", "bob", "cy", "di")) {
+            add("user/" + user, "milk");
+            before.catchUp();
+        }
+        restore();
+        add("user/bob", "tea");
+
+        List<String> calls = new CopyOnWriteArrayList<>();
+        fixtures.closing(follower(spaces).start((space, connection) -> calls.add(space.name())));
+
+        Fixtures.await("all spaces are handled", () -> calls.size() >= 4);
+        assertEquals(List.of("user/bob", "user/di", "user/cy", "user/ann"), calls.subList(0, 4));
+    }
+
+    @Test
+    void oldSpace_movesAheadWhenItChanges_andIsNotPassedWithoutEnd() throws SQLException {
+        List.of("ann", "bob", "cy").forEach(user -> add("user/" + user, "milk"));
+        start(FollowerCases::copy).catchUp();
+        restore();
+        FollowerDatabase steps = new FollowerDatabase(
+                "queue", null, file -> {}, Fixtures.LONG, new PoolTransactions(database, Fixtures.LONG));
+        FollowerTables tables = steps.tables("queue");
+        FollowerQueue queue = new FollowerQueue("queue", "user/", tables, steps, spaces::store);
+        queue.collect(tables::changed);
+
+        add("user/ann", "tea");
+        queue.collect(tables::changed);
+
+        for (int turn = 0; turn < FollowerQueue.MAX_NEW_IN_A_ROW; turn++) {
+            assertEquals("user/ann", queue.next(1).get(0).space());
+        }
+        assertEquals("user/cy", queue.next(1).get(0).space());
+    }
+
     @Test
     void view_followsEarlierAndLaterChangesAndDeletions_underItsPrefix() {
         add("user/ann", "milk");

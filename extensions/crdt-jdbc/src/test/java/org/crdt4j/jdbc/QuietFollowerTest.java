@@ -169,11 +169,11 @@ final class QuietFollowerTest {
             FollowerTables.findOrCreate(session, kind, null);
             long now = tables.timeBefore(session, Duration.ZERO);
             tables.changed(session, "doc/notes", now, Duration.ZERO, DAY);
-            assertEquals(List.of("doc/notes"), tables.free(session, 1));
+            assertEquals(List.of(new FollowerTables.Waiting("doc/notes", 0)), tables.due(session, 1));
             tables.changed(session, "doc/notes", now, DAY, DAY);
-            assertEquals(List.of(), tables.free(session, 1));
+            assertEquals(List.of(), tables.due(session, 1));
             tables.changed(session, "doc/notes", now, DAY, Duration.ZERO);
-            assertEquals(List.of("doc/notes"), tables.free(session, 1));
+            assertEquals(List.of(new FollowerTables.Waiting("doc/notes", 0)), tables.due(session, 1));
         }
     }
 }
