@@ -64,6 +64,31 @@ final class StorePoolOnPostgresTest {
         }
     }
 
+    private static int timeoutOf(DataSource pool) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            return connection.getNetworkTimeout();
+        }
+    }
+
+    @Test
+    void login_isLimitedInTheCopy_unlessTheApplicationHasALimit() throws SQLException {
+        for (String option : List.of("", "&socketTimeout=7")) {
+            try (HikariDataSource byUrl = new HikariDataSource();
+                    HikariDataSource byClass = new HikariDataSource()) {
+                byUrl.setJdbcUrl(url + option);
+                byClass.setDataSourceClassName("org.postgresql.ds.PGSimpleDataSource");
+                byClass.addDataSourceProperty("url", url + option);
+                for (HikariDataSource application : List.of(byUrl, byClass)) {
+                    application.setMaximumPoolSize(1);
+                    try (StorePool store = StorePool.beside(application, 1, false)) {
+                        assertEquals(option.isEmpty() ? 30_000 : 7_000, timeoutOf(store.source()));
+                        assertEquals(option.isEmpty() ? 0 : 7_000, timeoutOf(application));
+                    }
+                }
+            }
+        }
+    }
+
     @Test
     void userWithoutAConnectionToSpare_sharesThePool() {
         PostgresCluster.execute(url, "create user cy password 'first' connection limit 1");
