@@ -91,7 +91,9 @@ final class ConnectionSource {
         long now = System.nanoTime();
         long longest = waits.stream().mapToLong(wait -> now - wait.start).max().orElse(0);
         if (longest >= longWait.toNanos()) {
-            warn("A call has been waiting for a connection for " + TimeUnit.NANOSECONDS.toSeconds(longest) + " s");
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(longest);
+            /* This thread runs the timeouts of all futures in the process, so it must not wait for the log. */
+            var unused = CompletableFuture.runAsync(() -> warn("A call has waited " + seconds + " s for a connection"));
         }
     }
 
