@@ -24,7 +24,7 @@ final class Address implements AutoCloseable {
         }
     }
 
-    private final ServerSocket server = new ServerSocket(0, 200, InetAddress.getByName("127.0.0.1"));
+    private final ServerSocket server = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private volatile Host host;
 
