@@ -2,6 +2,8 @@
 package org.crdt4j.jdbc;
 
 import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,10 +24,34 @@ final class RequestOpening {
     /* The setting is 0 if there is no limit. */
     private record Setting(long millis, long readAt) {}
 
+    /** The statements for one timeout. The store has a fixed set of statements, so their requests are built only once. */
+    static final class Text {
+        private final long millis;
+        private final String statements;
+        private final Map<String, String> requests = new ConcurrentHashMap<>();
+        private final Map<String, String> transactions = new ConcurrentHashMap<>();
+
+        private Text(long millis) {
+            this.millis = millis;
+            statements = "begin isolation level read committed; set local lock_timeout = " + millis + "; ";
+        }
+
+        /** Returns a request that runs one statement after these, and commits. */
+        String around(String sql) {
+            return transactions.computeIfAbsent(sql, key -> statements + key + "; commit");
+        }
+
+        /** Returns these statements, followed by others. */
+        String before(String sql) {
+            return requests.computeIfAbsent(sql, statements::concat);
+        }
+    }
+
+    private volatile Text text = new Text(0);
     private volatile Setting setting = new Setting(0, System.nanoTime() - VALID_NANOS);
 
-    /** Returns the statements for a session that is in no transaction. They end with a semicolon. */
-    String of(Session session) throws SQLException {
+    /** Returns the statements for a session that is in no transaction. */
+    Text of(Session session) throws SQLException {
         Setting known = setting;
         if (System.nanoTime() - known.readAt >= VALID_NANOS) {
             known = new Setting(Long.parseLong(session.text(SETTING)), System.nanoTime());
@@ -33,6 +59,11 @@ final class RequestOpening {
         }
         long own = Math.max(1, session.timeoutMillis() * 9L / 10);
         long millis = known.millis == 0 ? own : Math.min(known.millis, own);
-        return "begin isolation level read committed; set local lock_timeout = " + millis + "; ";
+        Text last = text;
+        if (last.millis != millis) {
+            last = new Text(millis);
+            text = last;
+        }
+        return last;
     }
 }
