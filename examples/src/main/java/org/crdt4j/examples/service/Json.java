@@ -136,7 +136,7 @@ final class Json {
     }
 
     private static int units(JsonNode json) {
-        if (!json.isInt()) {
+        if (!json.canConvertToExactIntegral() || !json.canConvertToInt()) { // tools for tables write 5 as 5.0
             throw new IllegalArgumentException("units must be a whole number up to " + Integer.MAX_VALUE);
         }
         return json.asInt();
