@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.node.GossipNode;
@@ -37,7 +39,6 @@ class ApplicationTestsTest {
 
     @Test
     void network() throws InterruptedException {
-        InMemoryNetwork network = new InMemoryNetwork(new Random(7));
         try (Replica eu = Replica.builder("eu").open();
                 Replica us = Replica.builder("us").open();
                 GossipNode first =
@@ -53,6 +54,47 @@ class ApplicationTestsTest {
             assertEquals(1, us.counter("sold").value());
         }
     }
+
+    // snippet: test-nodes
+    final InMemoryNetwork network = new InMemoryNetwork(new Random(7));
+    final AtomicLong nanos = new AtomicLong();
+
+    Replica open(String name) {
+        InstantSource time = () -> Instant.EPOCH.plusNanos(nanos.get());
+        return Replica.builder(name).time(time).ticker(nanos::get).open();
+    }
+
+    GossipNode start(Replica replica, String... seeds) {
+        var builder = GossipNode.builder(replica).transport(network.transport());
+        return builder.seeds(seeds).start();
+    }
+
+    @Test
+    void presenceCrossesAHealedPartition_andExpires() throws InterruptedException {
+        Duration limit = Duration.ofMinutes(1);
+        try (Replica eu = open("eu");
+                Replica us = open("us");
+                Replica asia = open("asia");
+                GossipNode first = start(eu);
+                GossipNode second = start(us, first.address().toString());
+                GossipNode third = start(asia, second.address().toString())) {
+            assertTrue(third.awaitPeers(2, limit));
+
+            network.cutOff(third.address());
+            eu.expiringMap("online").put("ann", "chat", Duration.ofMinutes(5));
+            assertTrue(us.await(eu.version(), limit));
+            assertEquals(0, asia.expiringMap("online").size());
+
+            network.healAll();
+            assertTrue(asia.await(eu.version(), limit));
+            assertEquals(1, asia.expiringMap("online").size());
+
+            nanos.addAndGet(Duration.ofMinutes(6).toNanos());
+            asia.expire();
+            assertEquals(0, asia.expiringMap("online").size());
+        }
+    }
+    // end
 
     @Test
     void clients() {
