@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -103,8 +104,12 @@ final class Scene implements AutoCloseable {
 
     /** Lets the host of the primary go silent for some seconds. */
     void silence(int seconds) throws InterruptedException {
+        List<Server> running = all().filter(Server::isAlive).toList();
         address.silence();
-        Thread.sleep(seconds * 1_000L);
+        Watch.throughout(
+                "all servers run",
+                Duration.ofSeconds(seconds),
+                () -> running.stream().allMatch(Server::isAlive));
     }
 
     /** Lets new connections reach the primary again. */

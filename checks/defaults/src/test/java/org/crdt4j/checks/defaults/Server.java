@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -82,9 +83,11 @@ final class Server {
     }
 
     private void await(String what, long nanos, BooleanSupplier condition) throws InterruptedException {
-        for (long start = System.nanoTime(); !condition.getAsBoolean(); Thread.sleep(500)) {
-            assertTrue(System.nanoTime() - start < nanos, "gave up waiting until " + this + " " + what);
-        }
+        Watch.until(this + " " + what, Duration.ofNanos(nanos), condition);
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
     }
 
     void kill() {

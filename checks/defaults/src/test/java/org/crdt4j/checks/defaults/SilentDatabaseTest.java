@@ -11,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import org.crdt4j.checks.defaults.Application.Kind;
 import org.crdt4j.jdbc.testing.PostgresCluster;
@@ -100,8 +101,10 @@ final class SilentDatabaseTest {
             try (Connection holder = DriverManager.getConnection(scene.directUrl());
                     Statement statement = holder.createStatement()) {
                 statement.execute("begin; lock table crdt_space");
-                Thread.sleep(120_000);
-                assertEquals(0, count(statement, WAITING + " and clock_timestamp() - query_start > '45 s'"));
+                Watch.throughout(
+                        "no session waits for more than 45 s",
+                        Duration.ofMinutes(2),
+                        () -> count(statement, WAITING + " and clock_timestamp() - query_start > '45 s'") == 0);
                 assertTrue(count(statement, WAITING) <= 10 + 4 + 6, "more sessions wait than the three pools have");
             }
 
@@ -110,10 +113,16 @@ final class SilentDatabaseTest {
         }
     }
 
-    private static int count(Statement statement, String from) throws SQLException {
-        try (ResultSet row = statement.executeQuery("select count(*)" + from)) {
-            row.next();
-            return row.getInt(1);
+    private static int count(Statement statement, String from) {
+        try {
+            statement.execute(
+                    "select pg_stat_clear_snapshot()"); // or the open transaction would repeat its first answer
+            try (ResultSet row = statement.executeQuery("select count(*)" + from)) {
+                row.next();
+                return row.getInt(1);
+            }
+        } catch (SQLException failure) {
+            throw new AssertionError(failure);
         }
     }
 
