@@ -37,6 +37,17 @@ public final class ReadOnlyList<E extends @Nullable Object> extends AbstractList
         return content.get(index);
     }
 
+    /* The inherited forms of these two allocate iterators, each time that a list is compared as a key. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return content.equals(other instanceof ReadOnlyList<?> list ? list.content : other);
+    }
+
+    @Override
+    public int hashCode() {
+        return content.hashCode();
+    }
+
     @Override
     public void clear() {
         throw new UnsupportedOperationException();
