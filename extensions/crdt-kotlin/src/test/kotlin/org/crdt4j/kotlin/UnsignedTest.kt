@@ -132,6 +132,17 @@ class UnsignedTest {
     }
 
     @Test
+    fun anItemWithACounterBelowZeroCanBeRemoved() {
+        val milk = Stock("milk", 2u, id = 8)
+        dublin.doc.write(Shop(all = listOf(Stock("tea", 1u, id = 7), milk)))
+        dublin.doc.update { it.at("all", "7", "left").increment(-3) }
+
+        assertTrue(dublin.doc.items(Shop::all, Stock::id).remove(7))
+
+        assertEquals(listOf(milk), dublin.doc.read<Shop>().all)
+    }
+
+    @Test
     fun aCounterUsesItsWholeRange() {
         for (left in listOf(3_000_000_000u, UInt.MAX_VALUE, 5u, 0u)) {
             dublin.doc.update<Stock> { it.copy(name = "tea", left = left) }
