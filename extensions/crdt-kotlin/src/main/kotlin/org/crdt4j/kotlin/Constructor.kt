@@ -4,15 +4,18 @@ package org.crdt4j.kotlin
 import java.lang.reflect.InvocationTargetException
 import java.lang.reflect.Proxy
 import java.util.BitSet
+import org.crdt4j.annotation.InternalApi
 import org.crdt4j.internal.InlineClasses
 import org.crdt4j.internal.RecordPart
 import org.crdt4j.internal.RecordType
 
 /** Calls the constructor of a data class or a record. Thread-safe. */
+@InternalApi
 internal class Constructor<T : Any>(private val type: Class<T>) {
     private class Used : RuntimeException("the collection has not been read", null, false, false)
 
     private val description = RecordType.of(type)
+    private val collections = setOf(List::class.java, Set::class.java, Map::class.java)
 
     /** Returns a copy of a record with another value of one property, and throws what the constructor throws. */
     fun copy(record: T, property: String, value: Any): T = try {
@@ -47,7 +50,7 @@ internal class Constructor<T : Any>(private val type: Class<T>) {
 
     /* A placeholder would not notice a check for null. No proxy can be a PersistentList, whose add has another result than that of a List. */
     private fun RecordPart.hasPlaceholder() =
-        type() in COLLECTIONS && !isNullable && parameterType().isInterface && ".Persistent" !in parameterType().name
+        type() in collections && !isNullable && parameterType().isInterface && ".Persistent" !in parameterType().name
 
     private fun placeholder(part: RecordPart, onUse: () -> Unit): Any =
         Proxy.newProxyInstance(type.classLoader, arrayOf(part.parameterType(), InlineClasses.Placeholder::class.java)) { _, _, _ ->
@@ -55,5 +58,3 @@ internal class Constructor<T : Any>(private val type: Class<T>) {
             throw Used()
         }
 }
-
-private val COLLECTIONS = setOf(List::class.java, Set::class.java, Map::class.java)
