@@ -138,7 +138,7 @@ public final class Application {
     private static void awaitServer(int port) {
         while (true) {
             try {
-                new Socket("127.0.0.1", port).close();
+                new Socket(InetAddress.getLoopbackAddress(), port).close();
                 return;
             } catch (IOException notYet) {
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
