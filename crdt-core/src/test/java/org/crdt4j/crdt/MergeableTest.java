@@ -99,6 +99,8 @@ class MergeableTest {
         }
         assertEquals(1, warnings.size());
         assertTrue(warnings.get(0).contains("1000 identities"));
+        assertTrue(warnings.get(0).contains("codec.column"));
+        assertTrue(warnings.get(0).contains("aggregateByKey"));
     }
 
     @Test

@@ -21,6 +21,9 @@ final class SnippetsTest {
             Path.of("src/test/java/org/crdt4j/examples/snippets/programs"),
             Path.of("../extensions/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"),
             Path.of("../extensions/crdt4j-spring-boot-starter/src/test-support/java/org/crdt4j/spring/shop"),
+            Path.of("../checks/spark/src/test/java/org/crdt4j/checks/jobs"),
+            Path.of("../checks/flink/src/test/java/org/crdt4j/checks/jobs"),
+            Path.of("../checks/hazelcast/src/test/java/org/crdt4j/checks/jobs"),
             Path.of("../checks/android/src/test/kotlin/com/example/shopping"),
             Path.of("../checks/android/src/test/kotlin/com/example/shopping/model"));
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();

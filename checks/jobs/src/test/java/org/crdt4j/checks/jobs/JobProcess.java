@@ -15,13 +15,19 @@ final class JobProcess {
 
     private JobProcess() {}
 
+    /** Returns the result of {@link #linesOf}, sorted. */
+    static List<String> run(Path folder, List<String> options, Class<?> job, String... arguments)
+            throws IOException, InterruptedException {
+        return linesOf(folder, options, job, arguments).stream().sorted().toList();
+    }
+
     /**
-     * Returns the lines that the job has written to the file that is its first argument, sorted.
+     * Returns the lines that the job has written to the file that is its first argument.
      *
      * @param options options of the JVM
      * @param arguments further arguments of the job
      */
-    static List<String> run(Path folder, List<String> options, Class<?> job, String... arguments)
+    static List<String> linesOf(Path folder, List<String> options, Class<?> job, String... arguments)
             throws IOException, InterruptedException {
         Path result = Files.createTempFile(folder, "result", ".txt");
         Path log = Files.createTempFile(folder, "log", ".txt");
@@ -40,6 +46,6 @@ final class JobProcess {
         } finally {
             process.destroyForcibly();
         }
-        return Files.readAllLines(result).stream().sorted().toList();
+        return Files.readAllLines(result);
     }
 }

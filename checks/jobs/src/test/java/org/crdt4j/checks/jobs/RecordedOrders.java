@@ -54,6 +54,14 @@ final class RecordedOrders {
                 .toList();
     }
 
+    /** Returns the true stock of all articles, as sorted lines of an article, a blank and a number. */
+    static List<String> trueStock() throws IOException {
+        return read("warehouse_sample_stock.csv.gz").stream()
+                .map(line -> column(line, 0) + " " + Long.parseLong(column(line, 7)))
+                .sorted()
+                .toList();
+    }
+
     /* only the last column of the orders has commas inside quotes */
     private static String column(String line, int index) {
         return line.split(",", -1)[index].replace("\"", "");

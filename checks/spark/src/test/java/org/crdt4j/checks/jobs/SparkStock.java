@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import org.apache.spark.SparkConf;
+import java.util.HashSet;
+import java.util.Set;
 import org.apache.spark.api.java.JavaPairRDD;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.crdt4j.counter.PnCounter;
@@ -19,26 +20,19 @@ public final class SparkStock {
     private SparkStock() {}
 
     public static void main(String[] arguments) throws IOException {
-        SparkConf local = new SparkConf()
-                .setAppName("stock")
-                .setMaster("local[2]")
-                .set("spark.driver.host", "127.0.0.1")
-                .set("spark.ui.enabled", "false");
-        try (JavaSparkContext spark = new JavaSparkContext(local)) {
-            spark.setLogLevel("WARN");
+        try (JavaSparkContext spark = LocalSpark.start()) {
             JavaPairRDD<String, String> orders = spark.parallelize(new ArrayList<>(RecordedOrders.lines()), PARTITIONS)
                     .keyBy(RecordedOrders::article);
             JavaPairRDD<String, PnCounter> stock =
                     orders.aggregateByKey(new PnCounter(), SparkStock::count, PnCounter::merge);
-            JavaPairRDD<String, AddWinsSet<String>> regions =
-                    orders.aggregateByKey(new AddWinsSet<String>(), SparkStock::list, AddWinsSet::merge);
+            JavaPairRDD<String, Set<String>> regions = orders.aggregateByKey(
+                            new AddWinsSet<String>(), SparkStock::list, AddWinsSet::merge)
+                    .mapValues(set -> new HashSet<>(set.value()));
             Files.write(
                     Path.of(arguments[0]),
                     stock.join(regions).collect().stream()
                             .map(row -> RecordedOrders.result(
-                                    row._1(),
-                                    row._2()._1().value(),
-                                    row._2()._2().elements()))
+                                    row._1(), row._2()._1().value(), row._2()._2()))
                             .toList());
         }
     }

@@ -26,4 +26,16 @@ class SparkStockTest {
         options.add("-Dspark.serializer=org.apache.spark.serializer.KryoSerializer");
         assertIterableEquals(RecordedOrders.trueResults(), JobProcess.run(folder, options, SparkStock.class));
     }
+
+    @Test
+    void readerThatMergesTheResultsOfTwoSitesTwice_getsTheTrueStock(@TempDir Path folder) throws Exception {
+        assertIterableEquals(RecordedOrders.trueStock(), JobProcess.run(folder, options, SparkSites.class));
+    }
+
+    @Test
+    void cachedCounters_areChangedByReduceButNotByAggregate(@TempDir Path folder) throws Exception {
+        assertIterableEquals(
+                List.of("after aggregateByKey: [1, 2, 4]", "after reduceByKey: [7, 2, 4]"),
+                JobProcess.run(folder, options, SparkCache.class));
+    }
 }

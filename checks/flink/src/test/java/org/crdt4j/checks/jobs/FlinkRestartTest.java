@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.checks.jobs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.counter.PnCounter;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What readers get from a job that has failed, and has replayed half of the orders. */
+class FlinkRestartTest {
+
+    private static List<String> emitted;
+    private static List<String> committed;
+
+    @BeforeAll
+    static void runJob(@TempDir Path folder) throws Exception {
+        Path results = folder.resolve("results");
+        emitted = JobProcess.linesOf(folder, List.of(), FlinkRestart.class, folder.toString(), results.toString());
+        committed = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(results)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (!file.getFileName().toString().startsWith(".")) {
+                    committed.addAll(Files.readAllLines(file));
+                }
+            }
+        }
+    }
+
+    @Test
+    void readerThatMergesTheExactlyOnceSink_getsTheTrueStock() throws IOException {
+        assertEquals(RecordedOrders.lines().size(), committed.size());
+        assertIterableEquals(RecordedOrders.trueStock(), merged(committed));
+    }
+
+    @Test
+    void readerThatMergesReplayedRows_countsSomeOrdersTwice() throws IOException {
+        assertNotEquals(RecordedOrders.trueStock(), merged(emitted));
+    }
+
+    @Test
+    void readerThatKeepsTheLastRowOfEachKey_needsNoExactlyOnceSink() throws IOException {
+        Map<String, String> last = new HashMap<>();
+        emitted.forEach(line -> last.put(line.split(" ", 2)[1], line));
+        assertIterableEquals(RecordedOrders.trueStock(), merged(last.values()));
+    }
+
+    private static List<String> merged(Collection<String> lines) {
+        Map<String, PnCounter> totals = new HashMap<>();
+        for (String line : lines) {
+            String[] rowAndArticle = line.split(" ", 2);
+            PnCounter total = totals.computeIfAbsent(rowAndArticle[1], first -> new PnCounter());
+            Codec.standard().mergeInto(total, Base64.getDecoder().decode(rowAndArticle[0]));
+        }
+        return totals.entrySet().stream()
+                .map(total -> total.getKey() + " " + total.getValue().value())
+                .sorted()
+                .toList();
+    }
+}
