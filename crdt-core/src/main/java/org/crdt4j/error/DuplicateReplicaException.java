@@ -13,6 +13,11 @@ package org.crdt4j.error;
  * <p>The replicas that have the new writes and those that have the lost writes refuse each other in three further cases: the restored
  * replica has sent its new writes to a peer that lacks the lost ones, it has changed very many objects, or it has written, taken a
  * snapshot and restarted. docs/internals/sync-protocol.md has the sizes, and docs/operate/storage.md the remedy.
+ *
+ * <p>A repair raises the meter {@code divergences}. It drops the undo steps, and invalidates the versions, read tokens, cursors and IDs since
+ * the restore. Rights of a bounded counter may have been spent twice. Until the replicas have compared their data, the removal of a new
+ * element can remove the lost one with the same number, and a peer can mix both writes of an object above 1 MiB if a message is lost. A
+ * restore goes unnoticed if the replica was started more than 64 times since the backup, or if it includes the memory of the process.
  */
 public final class DuplicateReplicaException extends CrdtException {
 
