@@ -73,8 +73,8 @@ final class OldKryoProgram {
 
     static List<Stored> instances() {
         List<Stored> all = new ArrayList<>();
-        PlainTypes.stateBased().forEach(subject -> addStates(subject, all));
-        PlainTypes.operationBased().forEach(subject -> addOperations(subject, all));
+        PlainTypes.stateBasedOf050().forEach(subject -> addStates(subject, all));
+        PlainTypes.operationBasedOf050().forEach(subject -> addOperations(subject, all));
         return all;
     }
 

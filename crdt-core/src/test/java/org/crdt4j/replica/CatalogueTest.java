@@ -82,12 +82,23 @@ class CatalogueTest {
         String page = Files.readString(Path.of("..", "docs", "types", "README.md"));
         assertTrue(
                 page.lines()
-                        .anyMatch(line -> line.startsWith("| `") && line.contains("` | `" + className(type) + "` | `")),
+                        .anyMatch(line -> line.startsWith("| `") && line.contains("` | `" + className(type) + "` |")),
                 () -> type.name() + " needs a row in docs/types/README.md");
     }
 
+    /** A handle with its type. A type that fits none of the sealed cases of {@link Handle} has a {@link ReplicatedObject}. */
+    private record Made(Class<?> handle, CrdtType<?, ?, ?> type) {
+
+        static Made of(Object made) {
+            Class<?> named = made.getClass().isMemberClass() ? made.getClass().getSuperclass() : made.getClass();
+            return made instanceof Handle<?, ?> handle
+                    ? new Made(named, handle.type())
+                    : new Made(ReplicatedObject.class, ((ReplicatedObject<?, ?, ?>) made).type());
+        }
+    }
+
     /* a handle of each kind, by the name of the method that makes it; made as an application makes it */
-    private static Map<String, Handle<?, ?>> handles() {
+    private static Map<String, Made> handles() {
         Replica replica = Replica.builder("catalogue").open();
         Map<Class<?>, Object> arguments = Map.of(
                 String.class,
@@ -104,14 +115,15 @@ class CatalogueTest {
                 AddWinsSet.<String>type(),
                 OpType.class,
                 OpAddWinsSet.<String>type());
-        Map<String, Handle<?, ?>> handles = new TreeMap<>();
+        Map<String, Made> handles = new TreeMap<>();
         for (Method method : ReplicaObjects.class.getDeclaredMethods()) {
-            if (Handle.class.isAssignableFrom(method.getReturnType())) {
+            if (Handle.class.isAssignableFrom(method.getReturnType())
+                    || (method.isDefault() && method.getReturnType() == ReplicatedObject.class)) {
                 Object[] values = Stream.of(method.getParameterTypes())
                         .map(arguments::get)
                         .toArray();
                 try {
-                    handles.put(method.getName(), (Handle<?, ?>) method.invoke(replica, values));
+                    handles.put(method.getName(), Made.of(method.invoke(replica, values)));
                 } catch (ReflectiveOperationException failure) {
                     throw new IllegalStateException(method.getName(), failure);
                 }
@@ -137,9 +149,8 @@ class CatalogueTest {
     @ParameterizedTest
     @MethodSource("makers")
     void handleHasRowInTheDocumentation(String maker) throws IOException {
-        Handle<?, ?> handle = Objects.requireNonNull(handles().get(maker));
-        Class<?> named = handle.getClass().isMemberClass() ? handle.getClass().getSuperclass() : handle.getClass();
-        String row = "| `" + maker + "` | `" + named.getSimpleName() + "` | `" + className(handle.type()) + "` |";
+        Made made = Objects.requireNonNull(handles().get(maker));
+        String row = "| `" + maker + "` | `" + made.handle().getSimpleName() + "` | `" + className(made.type()) + "` |";
         String page = Files.readString(Path.of("..", "docs", "types", "README.md"));
         assertTrue(
                 page.lines().anyMatch(line -> line.startsWith(row)), () -> "docs/types/README.md needs a row " + row);
