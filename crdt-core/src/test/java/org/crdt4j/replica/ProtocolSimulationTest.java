@@ -14,6 +14,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Runs production replicas through thousands of seeded schedules of all that a network and its machines may do. Replay one schedule
  * with {@code -Dtest=ProtocolSimulationTest -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale}.
+ *
+ * <p>Replicas join, restart, retire each other, lose their storage or are restored. After every message, each value must be that of
+ * the events received. Some schedules draw a time to live, and check that the replicas agree, keep recent items and delete everything
+ * in the end.
  */
 class ProtocolSimulationTest {
 

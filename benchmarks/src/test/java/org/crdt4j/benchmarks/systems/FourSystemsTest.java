@@ -13,7 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rides, payments, a feed and a stock as services on a {@link Cluster}, with kills, partitions, wrong clocks, outages of the consumers and repeated events. */
+/**
+ * Rides, payments, a feed and a stock as services on a {@link Cluster}, with kills, partitions, wrong clocks, outages of the consumers and repeated events.
+ *
+ * <p>The reads, listeners and actions of each node are compared with a ledger of the events that this node must have. The gate runs
+ * ten days of each system, and the stage {@code benchmarks} a year of all four.
+ */
 final class FourSystemsTest {
 
     /* A killed node continues under a new incarnation, which stays in the versions of all objects, whatever their type. */

@@ -22,6 +22,12 @@ import org.junit.jupiter.api.Test;
  *   <li>{@code -Dcrdt4j.minutes=60} goes on with the next seeds for that long.
  *   <li>{@code -Dcrdt4j.faults=failover,delete,failover} injects only these faults, in a random order.
  * </ul>
+ *
+ * <p>A round has two servers and two to four clients, which use only the public API, and a synchronous standby. Half of the rounds go
+ * through PgBouncer, and half keep the history. The seed also decides on upload rules, {@code timeToLive} and {@code forgetAfter}. All
+ * servers run one follower, and one has a pool of only two connections. The processes change, read and listen at random, while the
+ * round injects each fault once. At the end, all processes, their listeners, the table of the follower and a new process must agree.
+ * The logs of spaces that are not opened again must show that their data has expired.
  */
 final class ProcessesTest {
 

@@ -15,7 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** In an application whose users do nothing wrong, no work is set aside or lost, no device stops, and all that is listed can be found. */
+/**
+ * In an application whose users do nothing wrong, no work is set aside or lost, no device stops, and all that is listed can be found.
+ *
+ * <p>An office and three devices work at random under the usual upload rules, also across an upgrade from each release since 0.5.0.
+ * What they show is compared with a ledger that does not use the library.
+ */
 @Tag("slow")
 final class OrdinaryApplicationTest {
 

@@ -30,6 +30,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random calls have the same outcome on a release and on today's classes, apart from the {@link Corrections} that {@code differences.txt}
  * lists. {@code -Dcalls.between=0.8.0,0.9.0} compares any two versions instead, of which the second may be {@code today}, and reports all
  * differences. {@code -Dcalls.subjects} then selects subjects by a regular expression. {@code -Dcalls.seeds} sets the number of seeds.
+ *
+ * <p>The calls cover the handles, the plain and the operation-based types, the classes for late events, forms of texts, and records
+ * with four classes of beans, at two replicas. Each call is compared by the values, its result or the class of its exception, the
+ * versions, and the calls of listeners, actions, functions and getters. From 0.10.0 on, further histories also draw settings, restarts
+ * and saved bytes. A history ends at its first difference, unless only the calls of getters differ.
  */
 @Tag("slow")
 final class RandomCallsTest {

@@ -20,7 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Spaces and shards are closed by this measurement, so it must be neither much too high nor too low. */
+/**
+ * Spaces and shards are closed by this measurement, so it must be neither much too high nor too low.
+ *
+ * <p>Twelve kinds of data are measured in processes with and without compressed references and headers, and with only the module
+ * {@code java.base}. The measurement is 0.98 to 1.25 times the real heap, and up to 1.5 times for lists of shared values.
+ */
 final class HeapSizeTest {
     private static final int ELEMENTS = 1_000;
 

@@ -7,7 +7,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A {@link Shop} refuses no sale, sells nothing twice, and stays as small as it was after its first days. */
+/**
+ * A {@link Shop} refuses no sale, sells nothing twice, and stays as small as it was after its first days.
+ *
+ * <p>Three live nodes without disks have sixteen selling threads each, a deployment on each simulated day and a kill in each week.
+ */
 @Tag("slow")
 @Timeout(value = 3600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ShopClusterTest {

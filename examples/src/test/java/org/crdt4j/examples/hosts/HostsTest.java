@@ -27,6 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs nodes in real processes on several hosts, with firewalls, names, a load balancer and slow links. The cluster has to form or say why it
  * does not, and each scenario with a fault ends by comparing its nodes with the {@link Ledger}. {@code -Dcrdt4j.jars=FOLDER} runs the nodes on the
  * {@code crdt-core.jar} and {@code crdt-net.jar} of a release.
+ *
+ * <p>The hosts are up to nine network namespaces on one bridge without a route to the outside, and names come from a file for each.
+ * The scenarios have a node on loopback, a machine that is off, firewalls that drop or reject, a rolling update behind a balancer that
+ * hides the source, a first copy at 1 Mbit/s, a partition, a cut in one direction and a kill.
  */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)

@@ -12,7 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Readers are exact in random {@link TopicHistory histories}. */
+/**
+ * Readers are exact in random {@link TopicHistory histories}.
+ *
+ * <p>Three readers share a simulated topic, with crashes, two owners of a partition, retention and lost messages. A replica is
+ * compared with the exact totals after each step, which must fail for three planted faults.
+ */
 @Tag("slow")
 final class TopicHistoriesTest {
 

@@ -14,7 +14,13 @@ import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.Test;
 
-/** An app after D8 and after R8. A JVM runs the class files that D8 writes, and a translation of the dex file that R8 writes. */
+/**
+ * An app after D8 and after R8. A JVM runs the class files that D8 writes, and a translation of the dex file that R8 writes.
+ *
+ * <p>The client writes records, documents, text and 3 MB offline, sends them in a job, and gets 3 MB back. It exchanges the types of
+ * Kotlin with Java records. After R8, a serializable class and a wider unsigned number read the data of their first version, and a
+ * plain class, an enum and a data class without a keep rule are refused.
+ */
 public class RewrittenClassesTest {
 
     /* The app has about 1.9 MB. Do not raise the limit: if the app exceeds it, find out what R8 keeps, or remove code. */

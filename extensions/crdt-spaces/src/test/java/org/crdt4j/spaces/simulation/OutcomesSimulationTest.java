@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
  * Each change of a device has one true outcome, whichever {@link Feature}s and types meet. {@link Finding.Kind} lists what is checked, and
  * {@link Seeds} and {@link Draw} have the properties that select stories. A single seed that fails is shortened to the steps that it needs.
  * The seed decides what happens when; identities are drawn by the product, so a rare failure may need some runs.
+ *
+ * <p>Each edit writes a number of its own, so it can be found at the server and in work that was set aside.
  */
 @Tag("long")
 final class OutcomesSimulationTest {
