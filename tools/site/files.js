@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 export const repository = fileURLToPath(new URL('../..', import.meta.url));
 export const target = path.join(repository, 'tools/site/target');
+export const api = `${target}/api`;
 export const site = `${target}/site`;
 
 export const read = file => fs.readFileSync(file, 'utf8');

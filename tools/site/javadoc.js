@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Adds one Javadoc of all published Java modules to the site, with their packages grouped by Maven artifact.
+// Builds one Javadoc of all published Java modules for the site, with their packages grouped by Maven artifact.
 // It reads them from the class path, since the modules for Android and Spring Boot have no descriptor.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { filesBelow, read, repository, site, target, write } from './files.js';
+import { api, filesBelow, read, repository, target, write } from './files.js';
 
 const run = (program, ...parameters) => execFileSync(program, parameters, { cwd: repository, stdio: 'inherit' });
 
@@ -44,14 +44,14 @@ write(`${target}/overview.html`, `<html><body><p>The <a href="#all-packages-tabl
 of this page.</p>${overviews.join('')}</body></html>`);
 
 run(process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/javadoc` : 'javadoc', '-J-XX:+UseSerialGC', '-J-XX:TieredStopAtLevel=1',
-  '-quiet', '-notimestamp', '-encoding', 'UTF-8', '-Xdoclint:reference', '--release', '17', '-d', `${site}/api`,
+  '-quiet', '-notimestamp', '-encoding', 'UTF-8', '-Xdoclint:reference', '--release', '17', '-d', api,
   '-windowtitle', title, '-doctitle', title, '-overview', `${target}/overview.html`,
   '-header', '<a href="{@docRoot}/../docs/index.html">Manual</a>', '-sourcepath', `${target}/sources`,
   '-classpath', filesBelow(`${target}/jars`, '.jar').map(jar => `${target}/jars/${jar}`).join(path.delimiter), ...groups);
 
 // The style sheet of JDK 17 and 21 imports a font that Javadoc does not write.
-const style = `${site}/api/stylesheet.css`;
+const style = `${api}/stylesheet.css`;
 if (fs.existsSync(style)) write(style, read(style).replace(/@import url\('resources\/fonts\/dejavu.css'\);/, ''));
 // JDK 17 gives the section of the constants another anchor than its own link names.
-const constants = `${site}/api/constant-values.html`;
+const constants = `${api}/constant-values.html`;
 write(constants, read(constants).replace(/ id="[\w.]+"(>\s*<h2 title="([\w.]+)")/g, ' id="$2"$1'));

@@ -23,7 +23,7 @@ export function sidebar(folder) {
   const rows = OVERVIEWS.flatMap(overview => tableOfContents(folder, overview));
   const late = rows.find(row => row.includes(LATE_EVENTS));
   if (!late) throw new Error(`The table of contents in docs/README.md has to link to ${LATE_EVENTS}.`);
-  // The pages that were made from sources and folders begin with front matter, and so have no title here.
+  // The pages that are not searched, such as those of sources and folders, begin with front matter, and so have no title here.
   const title = page => read(`${folder}/${page}`).match(/^(?:<!--[^]*?-->\s*)*# (.*)/)?.[1].replaceAll('`', '');
   const pages = filesBelow(folder, '.md').filter(page => title(page) && !page.includes('/src/'));
   const remaining = new Set([...FIRST, ...rows.flat(), ...pages].filter(page => pages.includes(page)));

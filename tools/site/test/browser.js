@@ -5,10 +5,35 @@ import { execSync } from 'node:child_process';
 import { after, test } from 'node:test';
 import { chromium } from 'playwright-core';
 import { filesBelow, repository, target } from '../files.js';
+import { OLDER_RELEASES } from '../pages.js';
 import { serve } from '../serve.js';
 
 const SCREENS = { desktop: { width: 1366, height: 900 }, phone: { width: 390, height: 844 } };
-const PAGES = { readme: '', manual: 'docs/', tutorial: 'docs/tutorial.html', types: 'docs/types/' };
+const PAGES = { readme: '', manual: 'docs/', tutorial: 'docs/tutorial.html', types: 'docs/types/', engines: 'docs/guide/engines.html' };
+// What newcomers search for, and the page that has to be among the first four results.
+const SEARCHES = {
+  'getting started': 'docs/tutorial',
+  TTL: 'docs/guide/expiry',
+  persistence: 'docs/operate/storage',
+  presence: 'docs/guide/expiry',
+  'custom CRDT': 'docs/guide/own-types',
+  'garbage collection': 'docs/guide/forgetting',
+  'split brain': 'docs/operate/clustering',
+  install: '',
+  backup: 'docs/operate/storage',
+  Spark: 'docs/guide/engines',
+  'rate limit': 'docs/guide/expiry',
+  serialization: 'docs/guide/embedding',
+  encryption: 'SECURITY',
+  metrics: 'docs/operate/monitoring',
+  migration: 'docs/guide/changing-classes',
+  'unit test': 'docs/guide/application-tests',
+  'conflict resolution': 'docs/types/',
+  'vector clock': 'docs/reference/glossary',
+  quorum: 'docs/guide/consistency',
+  subscribe: 'docs/guide/listeners',
+  'collaborative editing': 'docs/guide/text',
+};
 
 const browser = await chromium.launch({ executablePath: execSync('command -v chromium', { encoding: 'utf8' }).trim() });
 const { server, url } = await serve();
@@ -42,6 +67,16 @@ async function open(page, path) {
   await page.waitForFunction(() => document.querySelector('#app').__vue_app__);
 }
 
+/** Returns the pages of the results of a search, the best first. */
+async function search(page, words) {
+  await page.fill('#localsearch-input', '');
+  await page.waitForSelector('a.result', { state: 'detached' });
+  await page.fill('#localsearch-input', words);
+  await page.waitForSelector('a.result');
+  const links = await page.locator('a.result').evaluateAll(all => all.map(link => link.href));
+  return links.map(link => link.slice(url.length).replace(/(\.html)?(#.*)?$/, ''));
+}
+
 for (const screen of Object.keys(SCREENS)) {
   visit(screen, 'pages fit the screen', async (page, screenshot) => {
     for (const [name, path] of Object.entries(PAGES)) {
@@ -65,14 +100,38 @@ for (const screen of Object.keys(SCREENS)) {
   });
 }
 
-visit('phone', 'the menu has four sections with every page of the manual', async (page, screenshot) => {
+visit('desktop', 'the words of newcomers find their pages, and never that of older releases', async page => {
+  await open(page, '');
+  await page.click('#local-search button');
+  const missed = [];
+  for (const [words, wanted] of Object.entries(SEARCHES)) {
+    const first = (await search(page, words)).slice(0, 4);
+    if (!first.includes(wanted)) missed.push(`"${words}" finds ${first.join(', ')}`);
+  }
+  assert.deepEqual(missed, []);
+  for (const words of ['Kryo', 'upgrading from older releases']) {
+    assert.ok(!(await search(page, words)).includes(OLDER_RELEASES.replace('.md', '')), words);
+  }
+});
+
+visit('desktop', 'the table of all types fits, and its classes lead to their Javadoc', async (page, screenshot) => {
+  await open(page, 'docs/types/#all-types-and-their-names');
+  const table = page.locator('#all-types-and-their-names ~ table').first();
+  await table.locator('thead').scrollIntoViewIfNeeded();
+  await screenshot('all-types');
+  assert.equal(await table.evaluate(it => it.scrollWidth - it.clientWidth), 0);
+  await table.getByRole('link', { name: 'AddWinsSet', exact: true }).click();
+  await page.waitForURL(`${url}api/org/crdt4j/set/AddWinsSet.html`);
+});
+
+visit('phone', 'the menu has four sections with every page of today\'s manual', async (page, screenshot) => {
   await open(page, 'docs/');
   await page.click('button.menu');
   await screenshot('menu');
   assert.deepEqual(await page.locator('.VPSidebar h2').allTextContents(), ['Library', 'Late events', 'Extensions', 'Internals']);
   const links = await page.locator('.VPSidebar a').evaluateAll(all => all.map(link => link.href));
   const pages = filesBelow(`${repository}/docs`, '.md').map(file => file.replace('README.md', '').replace(/\.md$/, '.html'));
-  assert.deepEqual(pages.filter(file => !links.includes(`${url}docs/${file}`)), []);
+  assert.deepEqual(pages.filter(file => !links.includes(`${url}docs/${file}`)), ['operate/older-releases.html']);
 });
 
 visit('desktop', 'the Javadoc has a search, and leads back to the manual', async (page, screenshot) => {

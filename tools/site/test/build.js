@@ -4,6 +4,8 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import os from 'node:os';
 import { test } from 'node:test';
+import { createMarkdownRenderer } from 'vitepress';
+import { javadocPages, linkClasses } from '../classes.js';
 import { read, write } from '../files.js';
 import { linkFaults } from '../links.js';
 import { copyPages } from '../pages.js';
@@ -25,6 +27,29 @@ test('links lead to pages, sources and the Javadoc, and code stays as it is', co
   copyPages(folder, `${folder}/out`);
   assert.equal(read(`${folder}/out/index.md`), '[a](./docs/index.md) [b](./api/index.html) [`c`](./dot-ci/run.md) `[d](README.md)`');
   assert.match(read(`${folder}/out/dot-ci/run.md`), /mvn verify/);
+});
+
+test('a name leads to the Javadoc of its class or method, unless two classes have it', context => {
+  const pageOf = javadocPages(folderWith(context, {
+    'type-search-index.js': `typeSearchIndex = [{"l":"All Classes","u":"all.html"},{"p":"org.crdt4j.a","l":"Node"},
+      {"p":"org.crdt4j.a","l":"Node.Builder"},{"p":"org.crdt4j.a","l":"Store"},{"p":"org.crdt4j.b","l":"Store"}];update();`,
+    'member-search-index.js': `memberSearchIndex = [{"p":"org.crdt4j.a","c":"Node","l":"add(Object)","u":"add(java.lang.Object)"},
+      {"p":"org.crdt4j.a","c":"Node.Builder","l":"start()"}];update();`,
+  }));
+  for (const code of ['Node', '@Node', 'new Node<>()', 'Node<String>', 'Node.inherited()']) {
+    assert.equal(pageOf(code), 'org/crdt4j/a/Node.html', code);
+  }
+  assert.equal(pageOf('Node.add(1)'), 'org/crdt4j/a/Node.html#add(java.lang.Object)');
+  assert.equal(pageOf('Node.Builder.start'), 'org/crdt4j/a/Node.Builder.html#start()');
+  assert.equal(pageOf('org.crdt4j.b.Store'), 'org/crdt4j/b/Store.html');
+  for (const code of ['Store', 'String', 'node', 'com.example.Node', 'Node and more']) assert.equal(pageOf(code), undefined, code);
+});
+
+test('code becomes a link, except in headings, links and blocks', async () => {
+  const markdown = await createMarkdownRenderer('.', { config: it => linkClasses(it, code => code === 'Node' && '/Node.html') });
+  const links = text => markdown.render(text).match(/href="\/Node.html"/g)?.length ?? 0;
+  assert.equal(links('A `Node`, `other` and **`Node`**\n\n| a |\n|---|\n| `Node` |'), 3);
+  assert.equal(links('# `Node`\n\n[a `Node`](https://example.invalid/)\n\n```\nNode\n```'), 0);
 });
 
 test('a link to a missing file of the repository is refused', context => {
