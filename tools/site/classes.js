@@ -3,21 +3,31 @@
 import { read } from './files.js';
 
 // A name may have a package, "@" or "new" before it, and a member, type arguments or parameters after it.
-const NAME = /^(?:@|new )?(?:(org\.crdt4j[a-z0-9.]*)\.)?([A-Z]\w*(?:\.[A-Z][a-z]\w*)*)(?:\.(\w+))?(?:<.*>)?(?:\(.*\))?$/;
+const NAME = /^(?:@|new )?(?:(org\.crdt4j[a-z0-9.]*)\.)?([A-Z]\w*(?:\.[A-Z][a-z]\w*)*)(?:\.(\w+))?(?:<.*>)?(\(.*\))?$/;
 
 const entriesOf = file => JSON.parse(read(file).match(/\[.*\]/s)[0]);
+
+/** Counts the parameters of a call or a signature, without those of inner calls and types. */
+function countOf(parameters) {
+  const inner = parameters.slice(parameters.indexOf('(') + 1, -1).replace(/\([^()]*\)|<[^()]*?>/g, '');
+  return inner === '' ? 0 : inner.split(',').length;
+}
+
+/** Prefers the overload with exactly these parameters, and then one with as many. */
+const bestOverload = (overloads, parameters) => (parameters
+  && (overloads.find(it => it.l.endsWith(parameters)) ?? overloads.find(it => countOf(it.l) === countOf(parameters)))) || overloads[0];
 
 /** Returns a function that gives the page for a piece of code, within a folder of Javadoc. It gives none for a name of two classes. */
 export function javadocPages(folder) {
   const types = entriesOf(`${folder}/type-search-index.js`).filter(type => type.p);
   const members = entriesOf(`${folder}/member-search-index.js`);
   return code => {
-    const [, inPackage, name, member] = code.match(NAME) ?? [];
+    const [, inPackage, name, member, parameters] = code.match(NAME) ?? [];
     const found = types.filter(type => type.l === name && (!inPackage || type.p === inPackage));
     if (found.length !== 1) return undefined;
     const { p } = found[0];
-    // A method with overloads leads to the first of them, and an inherited one to the top of the page.
-    const anchor = member && members.find(it => it.c === name && it.p === p && it.l.split('(')[0] === member);
+    // An inherited method leads to the top of the page.
+    const anchor = bestOverload(members.filter(it => it.c === name && it.p === p && it.l.split('(')[0] === member), parameters);
     return `${p.replaceAll('.', '/')}/${name}.html${anchor ? `#${anchor.u ?? anchor.l}` : ''}`;
   };
 }

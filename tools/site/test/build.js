@@ -34,12 +34,15 @@ test('a name leads to the Javadoc of its class or method, unless two classes hav
     'type-search-index.js': `typeSearchIndex = [{"l":"All Classes","u":"all.html"},{"p":"org.crdt4j.a","l":"Node"},
       {"p":"org.crdt4j.a","l":"Node.Builder"},{"p":"org.crdt4j.a","l":"Store"},{"p":"org.crdt4j.b","l":"Store"}];update();`,
     'member-search-index.js': `memberSearchIndex = [{"p":"org.crdt4j.a","c":"Node","l":"add(Object)","u":"add(java.lang.Object)"},
+      {"p":"org.crdt4j.a","c":"Node","l":"add(String...)"},{"p":"org.crdt4j.a","c":"Node","l":"add(Map<K, V>, int)","u":"two"},
       {"p":"org.crdt4j.a","c":"Node.Builder","l":"start()"}];update();`,
   }));
   for (const code of ['Node', '@Node', 'new Node<>()', 'Node<String>', 'Node.inherited()']) {
     assert.equal(pageOf(code), 'org/crdt4j/a/Node.html', code);
   }
   assert.equal(pageOf('Node.add(1)'), 'org/crdt4j/a/Node.html#add(java.lang.Object)');
+  assert.equal(pageOf('Node.add(String...)'), 'org/crdt4j/a/Node.html#add(String...)');
+  assert.equal(pageOf('Node.add(Map.of(1, 2), 3)'), 'org/crdt4j/a/Node.html#two');
   assert.equal(pageOf('Node.Builder.start'), 'org/crdt4j/a/Node.Builder.html#start()');
   assert.equal(pageOf('org.crdt4j.b.Store'), 'org/crdt4j/b/Store.html');
   for (const code of ['Store', 'String', 'node', 'com.example.Node', 'Node and more']) assert.equal(pageOf(code), undefined, code);

@@ -20,6 +20,8 @@ import org.junit.Test;
  * <p>The client writes records, documents, text and 3 MB offline, sends them in a job, and gets 3 MB back. It exchanges the types of
  * Kotlin with Java records. After R8, a serializable class and a wider unsigned number read the data of their first version, and a
  * plain class, an enum and a data class without a keep rule are refused.
+ *
+ * <p>The results stay in {@code target/rewritten*}, where {@code mapping.txt} explains the names in a stack trace.
  */
 public class RewrittenClassesTest {
 
