@@ -2,22 +2,26 @@
 package org.crdt4j.error;
 
 /**
- * Thrown if two replicas use the same identity, or if a replica has lost events that it had already sent, as with a restored backup. The
- * message says what to do. The merge of two plain objects throws it if they have made different changes under one identity.
+ * Thrown if two replicas use the same replica ID, or if a replica has lost changes that it had already sent, as with a restored backup. The
+ * message says what to do. The merge of two plain objects throws it if they have made different changes under one ID.
  *
- * <p>A replica whose storage was restored unnoticed gives its new writes the numbers of the lost writes, which only its peers still have.
- * It normally repairs that by moving the new writes to a new identity. It cannot move them, and refuses all peers, if it has dropped a
- * deleted object since the restore, or has changed a movable list, a rich text, an operation-based object, or a counter inside a very
- * large map or document.
+ * <p><b>After a restore.</b> A replica numbers its changes. Suppose that it has sent the changes 1 to 10, and is reset to a backup that
+ * ends at 7. If it does not notice that, its next change gets the number 8 again, while its peers still have the old change 8. The steps for
+ * a restore in docs/operate/storage.md prevent this. Without them, data can be lost until the replicas compare their data: the removal of
+ * an element of the new change 8 can remove one of the old. If a message is lost, a peer can also mix both changes of an object above 1 MiB.
  *
- * <p>The replicas that have the new writes and those that have the lost writes refuse each other in three further cases: the restored
- * replica has sent its new writes to a peer that lacks the lost ones, it has changed very many objects, or it has written, taken a
- * snapshot and restarted. docs/internals/sync-protocol.md has the sizes, and docs/operate/storage.md the remedy.
+ * <p><b>The repair.</b> The restored replica normally moves its new changes to a new ID, so that the old and the new ones are kept, and the
+ * meter {@code divergences} rises. Its undo steps are dropped. Get all versions, read tokens, cursors and IDs again that you took since the
+ * restore. Check bounded counters too, since an old and a new change may have spent the same rights. The replicas neither notice nor repair
+ * a restore if the replica was started more than 64 times since the backup, or if the backup includes the memory of the process.
  *
- * <p>A repair raises the meter {@code divergences}. It drops the undo steps, and invalidates the versions, read tokens, cursors and IDs since
- * the restore. Rights of a bounded counter may have been spent twice. Until the replicas have compared their data, the removal of a new
- * element can remove the lost one with the same number, and a peer can mix both writes of an object above 1 MiB if a message is lost. A
- * restore goes unnoticed if the replica was started more than 64 times since the backup, or if it includes the memory of the process.
+ * <p><b>The refusal.</b> The replicas cannot repair the restore, and refuse each other with this exception, if the restored replica has since:
+ *
+ * <ul>
+ *   <li>sent a new change to a peer that lacks the old ones, or has made a change, taken a snapshot and restarted;
+ *   <li>changed a movable list, a rich text, an operation-based object, or a counter in a map or document with more than 16,384 entries;
+ *   <li>changed more than 100,000 objects, or dropped a deleted object because its retention had ended.
+ * </ul>
  */
 public final class DuplicateReplicaException extends CrdtException {
 
