@@ -149,16 +149,17 @@ public final class ReplicaLock implements StateLock {
         }
         List<CallbackQueue> due = List.of();
         R result;
-        boolean hasAppended;
+        boolean hasAppended = false;
+        boolean hasThrown = true;
         CarrierGate.Pass pass = gate.enter();
         try {
             synchronized (monitor) {
                 checkReady();
+                long appended = journal.appended();
                 try {
-                    long appended = journal.appended();
                     result = inside(action);
-                    hasAppended = journal.appended() != appended;
                 } finally {
+                    hasAppended = journal.appended() != appended;
                     try {
                         endChange();
                     } finally {
@@ -166,10 +167,15 @@ public final class ReplicaLock implements StateLock {
                     }
                 }
             }
+            hasThrown = false;
         } finally {
             gate.leave(pass);
             for (int index = 0; index < due.size(); index++) {
                 due.get(index).deliver(fromPeer);
+            }
+            if (hasThrown && hasAppended) {
+                journal.isForced(); // The changes before an exception stay. If the storage fails now, the next call
+                // reports that.
             }
         }
         journal.force();
