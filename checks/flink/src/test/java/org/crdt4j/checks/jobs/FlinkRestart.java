@@ -7,11 +7,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
+import org.apache.flink.api.common.functions.OpenContext;
+import org.apache.flink.api.common.functions.RichMapFunction;
+import org.apache.flink.api.common.state.ValueState;
+import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.RestOptions;
@@ -80,9 +85,29 @@ public final class FlinkRestart {
                 .monitorContinuously(Duration.ofMillis(200))
                 .build();
         FlinkRows.build(flink, flink.fromSource(source, WatermarkStrategy.noWatermarks(), "orders"), inFlink(results))
+                .keyBy(row -> row.split(" ", 2)[1])
+                .map(new Counting())
                 .map(row -> emit(row, failAt))
                 .sinkTo(new DiscardingSink<>());
         return flink.getStreamGraph().getJobGraph();
+    }
+
+    /** Puts before each row how many records its key has had. */
+    @SuppressWarnings("serial") // it is serialized only within one run
+    private static final class Counting extends RichMapFunction<String, String> {
+        private transient ValueState<Long> state;
+
+        @Override
+        public void open(OpenContext context) {
+            state = getRuntimeContext().getState(new ValueStateDescriptor<>("count", Long.class));
+        }
+
+        @Override
+        public String map(String row) throws IOException {
+            long count = Objects.requireNonNullElse(state.value(), 0L) + 1;
+            state.update(count);
+            return count + " " + row;
+        }
     }
 
     private static String emit(String row, int failAt) throws IOException {
