@@ -174,8 +174,8 @@ public final class ReplicaLock implements StateLock {
                 due.get(index).deliver(fromPeer);
             }
             if (hasThrown && hasAppended) {
-                journal.isForced(); // The changes before an exception stay. If the storage fails now, the next call
-                // reports that.
+                // The changes before an exception stay. If the storage fails now, the next call reports that.
+                journal.isForced();
             }
         }
         journal.force();
