@@ -2,7 +2,6 @@
 package org.crdt4j.replica.queue;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +133,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
                 return Issued.asMade(part, lane, List.of(), true, this::keepAsMade);
             }
             try {
-                return reissue(lane, lane.purpose == Purpose.HOLD_BACK ? made.content() : after);
+                return reissue(lane);
             } catch (ArithmeticException overflow) { // the total fits only with the amounts that are left out
                 return Issued.asMade(
                         part, lane, lastLeftOut == null ? List.of() : List.of(lastLeftOut), false, () -> {});
@@ -142,27 +141,10 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         }
 
         @SuppressWarnings({"unchecked", "rawtypes"}) // the result has the class of the delta or of its store
-        private Issued reissue(Lane lane, Object later) {
+        private Issued reissue(Lane lane) {
             long first = lane.last();
-            Reissuing edit = new Reissuing(
-                    new Reissuing.Source(
-                            events,
-                            made.contextOf(delta),
-                            names,
-                            InitialIds::isInitial,
-                            heldBack,
-                            unseen(),
-                            memory,
-                            notes),
-                    lane.purpose,
-                    lane.author,
-                    lane.keepsNumbers ? null : lane::next);
-            if (isWhole) {
-                edit.keepAll();
-            }
-            Object content = edit.of(
-                    delta instanceof Causal<?> causal ? storeOf(causal, lane) : delta,
-                    new Versions<>(present.content(), before, later));
+            Reissuing edit = begin(lane);
+            Object content = contentOf(edit, lane, lane.purpose == Purpose.HOLD_BACK ? made.content() : after);
             D result = content instanceof DotStore store ? (D) new Causal(store, edit.context()) : (D) content;
             if (result.isBottom()
                     && lane.purpose != Purpose.SET_ASIDE) { // work names also what its user has only cleared
@@ -178,6 +160,22 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
                     true,
                     edit.hasLostContent(),
                     () -> present.joinDelta(whole));
+        }
+
+        private Reissuing begin(Lane lane) {
+            Reissuing.Source source = new Reissuing.Source(
+                    events, made.contextOf(delta), names, InitialIds::isInitial, heldBack, unseen(), memory, notes);
+            Reissuing edit = new Reissuing(source, lane.purpose, lane.author, lane.keepsNumbers ? null : lane::next);
+            if (isWhole) {
+                edit.keepAll();
+            }
+            return edit;
+        }
+
+        private Object contentOf(Reissuing edit, Lane lane, Object later) {
+            return edit.of(
+                    delta instanceof Causal<?> causal ? storeOf(causal, lane) : delta,
+                    new Versions<>(present.content(), before, later));
         }
 
         private DotStore<?> storeOf(Causal<?> causal, Lane lane) {
@@ -206,27 +204,30 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         public List<Dot> removers() {
             List<Dot> found = new ArrayList<>();
             int last = edits.size() - 1;
-            findRemovers(index, restAfter(index), last, restAfter(last), found);
+            findRemovers(index, lostAfter(index), last, lostAfter(last), found);
             return found;
         }
 
-        /* Content only gets less, so no edit between two with the same rest has removed any. */
-        private void findRemovers(int low, byte[] restAtLow, int high, byte[] restAtHigh, List<Dot> found) {
-            if (Arrays.equals(restAtLow, restAtHigh)) {
+        /* Content only gets less, so no edit between two with the same loss has removed any. */
+        private void findRemovers(int low, CausalContext atLow, int high, CausalContext atHigh, List<Dot> found) {
+            if (atLow.equals(atHigh)) {
                 return;
             } else if (high == low + 1) {
                 found.add(edits.get(high).event());
                 return;
             }
             int middle = (low + high) >>> 1;
-            byte[] rest = restAfter(middle);
-            findRemovers(low, restAtLow, middle, rest, found);
-            findRemovers(middle, rest, high, restAtHigh, found);
+            CausalContext lost = lostAfter(middle);
+            findRemovers(low, atLow, middle, lost, found);
+            findRemovers(middle, lost, high, atHigh, found);
         }
 
-        private byte[] restAfter(int edit) {
-            Message.Part rest = reissue(Lane.trial(), edits.get(edit).after).part();
-            return rest == null ? new byte[0] : rest.row().content();
+        /* Returns the events without content. The delta would not do, since it also changes when a later insert becomes a neighbour. */
+        private CausalContext lostAfter(int later) {
+            Lane lane = Lane.trial();
+            Reissuing edit = begin(lane);
+            Object unused = contentOf(edit, lane, edits.get(later).after);
+            return events.minus(edit.context());
         }
 
         private Dot event() {

@@ -794,6 +794,27 @@ final class HeldBackTest {
     }
 
     @Test
+    void aRefusedInsertIntoAHeldBackTextIsNotTakenForARemoval() {
+        restart(older(this::withRule), () -> {
+            space.update(tx -> {
+                tx.list("photos").add(LARGE);
+                tx.text("note").append("abc");
+            });
+            space.update(tx -> {
+                tx.text("note").insert(1, "-");
+                tx.register("price").assign(1);
+            });
+            space.text("note").delete(3, 4);
+            space.list("photos").clear();
+        });
+        until(() -> space.sync().status().state() == State.STORED);
+
+        assertEquals("ab", office().text("note").toString());
+        assertEquals("ab", space.text("note").toString());
+        assertEquals(List.of(Set.of("note", "price")), setAside());
+    }
+
+    @Test
     void aRemovalThatIsStoredLeavesNothingOfTheValueOnTheDevice() {
         holdBackAPhotoWithATag();
         done(space.sync().confirm(() -> space.list("photos").clear()));
