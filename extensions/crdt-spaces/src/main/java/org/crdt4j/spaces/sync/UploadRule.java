@@ -30,8 +30,9 @@ import java.util.List;
  * <p>Sometimes a device cannot send its changes one by one, and sends the content that results from them as one state. The server then judges
  * each object together with those that a transaction has changed with it, and a refusal sets aside all unsent changes of these objects. It sets
  * aside those of the whole space if the client or the server is older than release 0.6.0, if transactions link more than 65,536 objects, or if
- * the device cannot separate them from held-back content or from what a restore has lost. A value that the server cannot take is not held back. A
- * value that was held back before delays a state only if the state has other changes of its object. A device sends a state in these cases:
+ * the device cannot separate them from held-back content or from what a restore has lost. A value that the server cannot take is not held back,
+ * and neither is a change of an object whose initial content is refused. A value that was held back before delays a state only if the state has
+ * other changes of its object. A device sends a state in these cases:
  *
  * <ul>
  *   <li>The unsent changes exceed both 16 MiB and four times the size of the space.

@@ -34,6 +34,9 @@ final class Change {
     /** Whether it changes an object whose initial content the server refuses. */
     boolean buildsOnRefusedDefaults;
 
+    /** Whether it may go up in one state with such content, so that it is refused with that content and not held back. */
+    boolean isInStateWithRefusedDefaults;
+
     /** Whether it may have been part of work that the user has discarded. */
     boolean mayBeDiscarded;
 

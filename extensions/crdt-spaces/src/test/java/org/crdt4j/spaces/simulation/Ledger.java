@@ -101,6 +101,7 @@ final class Ledger {
         boolean mayBeHeld = early.stream().anyMatch(change -> change.mayBeHeld);
         for (Change change : early) {
             change.mayBeHeld = mayBeHeld;
+            change.isInStateWithRefusedDefaults = change.buildsOnRefusedDefaults && hasSnapshot(user);
             early.stream()
                     .filter(other -> other != change
                             && !change.needs.contains(other)
@@ -184,6 +185,7 @@ final class Ledger {
         return withDependents(
                 change -> held.contains(change)
                         || change.isDisputed
+                        || change.isInStateWithRefusedDefaults
                         || change.edits.stream().anyMatch(edit -> edit.sort == Edit.Sort.FORBIDDEN),
                 change -> Stream.concat(change.needs.stream(), removersOfHeld(change)),
                 outcomes);

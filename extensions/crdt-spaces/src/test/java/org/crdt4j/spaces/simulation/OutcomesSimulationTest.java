@@ -93,6 +93,12 @@ final class OutcomesSimulationTest {
         assertEquals(Optional.empty(), tell(768, step -> true).map(Failure::cause));
     }
 
+    /** In this story, the first upload after a sign-in is a state that has refused initial content and a valid change of its object. */
+    @Test
+    void aChangeInAStateIsRefusedWithItsInitialContent() {
+        assertEquals(Optional.empty(), tell(415_087_236, step -> true).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         try (OutcomeStory story = new OutcomeStory(new Draw(seed), counts)) {
             try {

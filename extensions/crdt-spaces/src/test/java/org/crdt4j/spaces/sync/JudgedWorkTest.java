@@ -3,6 +3,7 @@ package org.crdt4j.spaces.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Random;
@@ -319,6 +320,28 @@ final class JudgedWorkTest {
         Processes.done(valid);
         assertEquals(List.of(), space.sync().setAside());
         assertEquals(Set.of("brush", "tape"), office.set("tools").snapshot());
+    }
+
+    @Test
+    void changesInAStateWithRefusedDefaultsAreSetAsideAndLaterOnesAreHeldBack() {
+        rule = (user, upload) -> refuseIf(upload.after().set("tools").contains("forbidden"));
+        Device ann = signedInAfter(space -> {
+            space.initialize(tx -> tx.set("tools").add("forbidden"));
+            space.set("tools").add("tape");
+            space.set("notes").add("call");
+        });
+        Space space = ann.space("s");
+        ann.goOnline();
+        Line.until(() -> office.set("notes").contains("call"));
+        space.set("tools").add("glue");
+        Processes.done(space.sync().confirm(() -> space.set("notes").add("write")));
+        office.initialize(tx -> tx.set("tools").add("brush"));
+        Line.until(() -> space.sync().status().state() == SyncStatus.State.STORED);
+
+        assertEquals(Set.of("brush", "glue"), office.set("tools").snapshot());
+        List<SetAsideWork> pieces = space.sync().setAside();
+        assertEquals(1, pieces.size());
+        assertTrue(pieces.get(0).read().set("tools").contains("tape"));
     }
 
     private Device signedInAfter(Consumer<Space> use) {
