@@ -2,6 +2,7 @@
 package org.crdt4j.causality;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -46,5 +47,20 @@ class DotFunTest {
         assertThrows(NullPointerException.class, () -> DotFun.of(A1, null));
         assertThrows(NullPointerException.class, () -> DotFun.of((Dot) null, "x"));
         assertThrows(NullPointerException.class, () -> DotFun.of(List.of(A1), Arrays.asList((String) null)));
+    }
+
+    @Test
+    void dotOfBothSides_isKeptOnce_whateverTheyHaveSeen() {
+        DotFun<String> mine = DotFun.of(A1, "x");
+        DotFun<String> theirs = DotFun.of(List.of(A1, A2), List.of("x", "y"));
+
+        assertEquals(theirs, mine.join(theirs, new JoinScope(DotCover.NONE, DotCover.NONE, null)));
+    }
+
+    @Test
+    void write_doesNotOverruleItself() {
+        Stamped<String> write = new Stamped<>(HybridTimestamp.ZERO.next(), "x");
+
+        assertFalse(TimedWrites.overrules(A1, write, DotFun.of(A1, write), 0));
     }
 }

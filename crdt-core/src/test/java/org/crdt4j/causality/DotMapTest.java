@@ -139,4 +139,13 @@ class DotMapTest {
                 one.join(DotMap.touching("l", DotSet.empty()), nothing).keys());
         assertFalse(nothing.changed());
     }
+
+    @Test
+    void mapThatIsNoTable_takesNothingInPlace() {
+        DotMap<String, DotSet> mine = DotMap.touching("k", ReplicaId.of(1), 1);
+        DotMap<String, DotSet> theirs = DotMap.touching("l", ReplicaId.of(2), 1);
+
+        assertFalse(mine.take(theirs, DotCover.NONE, DotCover.NONE, new DotStore.Owner()));
+        assertFalse(mine.take(theirs, new MutableCausalContext(), new DotStore.Owner()));
+    }
 }

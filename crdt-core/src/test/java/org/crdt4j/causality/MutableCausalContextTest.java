@@ -154,4 +154,14 @@ class MutableCausalContextTest {
             assertEquals(singly.snapshot(), atOnce.snapshot());
         }
     }
+
+    @Test
+    void addDelta_tellsWhetherADotIsNew() {
+        MutableCausalContext context = new MutableCausalContext();
+
+        assertTrue(context.addDelta(DotMap.touching("k", A, 1)));
+        assertFalse(context.addDelta(DotMap.touching("k", A, 1)));
+        assertTrue(context.addDelta(DotSet.of(new Dot(A, 1), new Dot(B, 1))));
+        assertFalse(context.addDelta(DotSet.of(new Dot(A, 1), new Dot(B, 1))));
+    }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.ReplicaId;
@@ -222,5 +223,36 @@ class CountStoreTest {
             out.writeCount(4);
             out.writeSigned(1);
         });
+    }
+
+    @Test
+    void take_acceptsOnlyALaterUpperMark_ofASenderThatHasSeenNoOtherEntry() {
+        Entry mine = new Entry(DUBLIN, 2, 5, 9, 3, 7);
+        Entry later = new Entry(DUBLIN, 2, 6, 10, 3, 7);
+        CausalContext sawOwn = CausalContext.ofInterval(DUBLIN, 1, 6);
+        DotStore.Owner owner = new DotStore.Owner();
+        CountStore store = CountStore.of(List.of(mine, RESET_BETWEEN)).ownedBy(owner);
+
+        assertFalse(store.take(CountStore.of(mine), sawOwn, owner));
+        assertFalse(store.take(CountStore.of(new Entry(DUBLIN, 1, 6, 10, 3, 7)), sawOwn, owner));
+        assertFalse(store.take(CountStore.of(new Entry(DUBLIN, 2, 6, 10, 2, 7)), sawOwn, owner));
+        assertFalse(store.take(CountStore.of(new Entry(DUBLIN, 2, 6, 10, 3, 8)), sawOwn, owner));
+        assertFalse(store.take(CountStore.of(later), sawOwn.join(RESET_BETWEEN.context()), owner));
+        assertEquals(List.of(mine, RESET_BETWEEN), store.entries());
+
+        assertTrue(store.take(CountStore.of(later), sawOwn, owner));
+        assertEquals(List.of(later, RESET_BETWEEN), store.entries());
+    }
+
+    @Test
+    void joinOfALaterUpperMark_marksItsScopeAsChanged() {
+        CountStore mine = CountStore.of(COUNTED_ONCE);
+        Entry later = new Entry(DUBLIN, 3, 4, 6, 0, 0);
+        JoinScope scope = new JoinScope(CausalContext.of(mine), later.context(), null);
+
+        CountStore joined = new ResettableCounter(surroundings(MADRID)).join(mine, CountStore.of(later), scope);
+
+        assertEquals(List.of(later), joined.entries());
+        assertTrue(scope.changed());
     }
 }

@@ -135,4 +135,18 @@ final class EqualElementsTest {
         assertEquals("new", labelIn(reader.document("d").read(Tagged.class).tags()));
         assertEquals(List.of(new SetChange<>(Set.of(NEW), Set.of())).toString(), heard.toString());
     }
+
+    @Test
+    void stateThatRemovesTheAddWhoseContentWon_bringsBackTheOtherContent() {
+        AddWinsSet<Tag> reader = at(3);
+        reader.join(ann.add(OLD));
+        reader.join(bob.add(NEW));
+        assertEquals("new", labelIn(reader.value()));
+        bob.remove(NEW);
+        ann.join(bob.state());
+
+        reader.join(ann.state());
+
+        assertEquals("old", labelIn(reader.value()));
+    }
 }
