@@ -11,14 +11,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.internal.Tentative;
 import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
@@ -154,5 +161,110 @@ class CausalCrdtTest {
         assertEquals(Set.of("kept", "gone"), map.store().keys());
         map.compact(VersionVector.of(ReplicaId.of(1), 2));
         assertEquals(Set.of("kept"), map.store().keys());
+    }
+
+    @Test
+    void joinWithinAnUpdateOfAReplica_isRefused() {
+        Causal<DotMap<String, DotSet>> foreign = new AddWinsSet<String>(surroundings(2)).add("x");
+        Copies.markAsOwned(set);
+
+        set.inOneDelta(() -> {
+            assertThrows(IllegalStateException.class, () -> set.join(foreign));
+            assertThrows(IllegalStateException.class, () -> set.join(foreign, foreign.context()));
+        });
+
+        assertEquals(Set.of(), set.value());
+    }
+
+    @Test
+    void join_passesOnARequestForMending_onlyWithinAReplica() {
+        Probe plain = new Probe(surroundings(1));
+        Probe hosted = new Probe(new Hosted(new MutableCausalContext(), false));
+
+        plain.join(Probe.DELTA);
+        hosted.join(Probe.DELTA);
+
+        assertFalse(plain.takeMendingRequest());
+        assertTrue(hosted.takeMendingRequest());
+    }
+
+    @Test
+    void join_tellsTheStoreWhetherTheReplicaHasForgottenTombstones() {
+        for (boolean hasForgotten : List.of(false, true)) {
+            Probe probe = new Probe(new Hosted(new MutableCausalContext(), hasForgotten));
+
+            probe.join(Probe.DELTA);
+
+            assertEquals(hasForgotten, probe.scopes.get(0).hasForgotten());
+        }
+    }
+
+    @Test
+    void joinState_tellsTheStoreWhatTheSenderSaw_andWhetherTheStateIsWhole() {
+        Probe probe = new Probe(new Hosted(new MutableCausalContext(), false));
+
+        probe.joinState(Probe.DELTA, VersionVector.of(ReplicaId.of(3), 1), true);
+
+        JoinScope scope = probe.scopes.get(0);
+        assertTrue(scope.isOfWholeState());
+        assertTrue(Objects.requireNonNull(scope.stateSeen()).covers(ReplicaId.of(3), 1));
+    }
+
+    /** The context of an object in a replica. */
+    private record Hosted(MutableCausalContext context, boolean hasForgotten) implements ReplicaContext, Tentative {
+
+        @Override
+        public ReplicaId replica() {
+            return ReplicaId.of(1);
+        }
+
+        @Override
+        public HybridTimestamp nextTimestamp(HybridTimestamp seen) {
+            return seen.next();
+        }
+
+        @Override
+        public void onRollback(Runnable action) {}
+    }
+
+    /** A type that keeps the scope of each join, and requests mending in it. */
+    private static final class Probe extends CausalCrdt<DotSet, String> {
+
+        static final Causal<DotSet> DELTA =
+                new Causal<>(DotSet.of(ReplicaId.of(2), 1), CausalContext.of(ReplicaId.of(2), 1));
+
+        final List<JoinScope> scopes = new ArrayList<>();
+
+        Probe(ReplicaContext context) {
+            super(context, DotSet.empty());
+        }
+
+        @Override
+        protected DotSet join(DotSet mine, DotSet theirs, JoinScope scope) {
+            scopes.add(scope);
+            scope.requestMending();
+            return super.join(mine, theirs, scope);
+        }
+
+        @Override
+        public DotSet value() {
+            return store();
+        }
+
+        @Override
+        public String change(DotSet before, DotSet after) {
+            return "changed";
+        }
+    }
+
+    @Test
+    void mergeOfDifferentChangesUnderOneIdentity_isRefused() {
+        AddWinsSet<String> twin = new AddWinsSet<>(surroundings(1));
+        set.add("x");
+        twin.add("y");
+
+        assertThrows(DuplicateReplicaException.class, () -> set.merge(twin));
+
+        assertEquals(Set.of("x"), set.value());
     }
 }

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.BoundedCounter;
@@ -83,5 +84,25 @@ final class DotlessCrdtTest {
 
     private static ReplicaContext context(long id) {
         return ReplicaContext.of(new ReplicaId(id, 0), new HybridClock(InstantSource.fixed(Instant.EPOCH)));
+    }
+
+    @Test
+    void joinWithinAnUpdateOfAReplica_isRefused() {
+        assertJoinIsRefused(GrowOnlyCounter.type(), GrowOnlyCounter::increment);
+        assertJoinIsRefused(PnCounter.type(), PnCounter::increment);
+        assertJoinIsRefused(BoundedCounter.type(), counter -> counter.increment(1));
+        assertJoinIsRefused(GrowOnlySet.<Integer>type(), set -> set.add(1));
+        assertJoinIsRefused(TwoPhaseSet.<Integer>type(), set -> set.add(1));
+    }
+
+    private static <T extends Crdt<D, C>, D extends Delta<D>, C> void assertJoinIsRefused(
+            CrdtType<T, D, C> type, Function<T, D> mutator) {
+        D foreign = mutator.apply(type.create(context(2)));
+        T object = type.create(context(1));
+        Copies.markAsOwned(object);
+
+        object.inOneDelta(() -> assertThrows(IllegalStateException.class, () -> object.join(foreign)));
+
+        assertTrue(object.state().isBottom());
     }
 }

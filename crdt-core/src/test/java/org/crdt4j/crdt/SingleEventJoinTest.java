@@ -14,6 +14,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
@@ -123,5 +125,35 @@ class SingleEventJoinTest {
                 return seen.next();
             }
         };
+    }
+
+    @Test
+    void overwrite_isTakenInPlace_onlyAfterTheWriteThatItReplaces() {
+        LastWriterWinsMap<String, Integer> writer = new LastWriterWinsMap<>(context(1));
+        var first = writer.put("k", 1).store();
+        var second = writer.put("k", 2).store();
+        DotStore.Owner owner = new DotStore.Owner();
+        var table = first.bottom().ownedBy(owner);
+        MutableCausalContext seen = new MutableCausalContext();
+
+        assertFalse(table.take(second, seen, owner));
+        assertFalse(table.take(writer.state().store(), seen, owner));
+        assertTrue(table.take(first, seen, owner));
+        assertTrue(table.take(second, seen, owner));
+
+        assertEquals(writer.state(), new Causal<>(table, seen.snapshot()));
+    }
+
+    @Test
+    void add_isTakenInPlace_ifItsSenderSawThePresentOne() {
+        ReplicaId writer = ReplicaId.of(1);
+        DotStore.Owner owner = new DotStore.Owner();
+        DotMap<String, DotSet> table = DotMap.<String, DotSet>empty().ownedBy(owner);
+
+        assertTrue(table.take(DotMap.touching("k", writer, 1), DotCover.NONE, DotCover.NONE, owner));
+        assertFalse(table.take(DotMap.touching("k", writer, 2), DotCover.NONE, DotCover.NONE, owner));
+        assertTrue(table.take(DotMap.touching("k", writer, 2), DotCover.NONE, CausalContext.of(writer, 1), owner));
+
+        assertEquals(DotSet.of(writer, 2), table.get("k"));
     }
 }
