@@ -103,4 +103,25 @@ final class OpCounterMapTest {
                         new MapChange<>(Map.of(), Map.of("tea", new ValueChange<>(BigInteger.ONE, TWO)), Map.of())),
                 changes);
     }
+
+    @Test
+    void operationsOfAJoinedState_areInEffect_upToTheLastOne() {
+        var joined = a.update(map -> map.increment("tea", 5));
+        b.object().join(a.object().state());
+        var later = a.update(map -> map.increment("tea", 5));
+
+        assertTrue(b.object().isInEffect(joined.dot()));
+        assertFalse(b.object().isInEffect(later.dot()));
+    }
+
+    @Test
+    void fragmentOfALaterPart_leavesTheValueThatTheStateHas() {
+        OpCounterMap<String> map = new OpCounterMap<>();
+        ReplicaId author = ReplicaId.of(1);
+        map.join(KeyedSums.of(Map.of(author, new KeyedSums.Part<>(1, Map.of("tea", BigInteger.ONE)))));
+
+        map.join(KeyedSums.of(Map.of(author, new KeyedSums.Part<>(2, Map.of("milk", TWO)))));
+
+        assertEquals(map.state().totals(), map.value());
+    }
 }

@@ -172,4 +172,13 @@ final class OpPnCounterTest {
                     Codec.standard().decode(OpPnCounter.type().format(), message));
         }
     }
+
+    @Test
+    void twoSumsUpToOneOperation_joinToTheGreater() {
+        Sums.Part less = new Sums.Part(2, BigInteger.ONE);
+        Sums.Part greater = new Sums.Part(2, BigInteger.TEN);
+
+        assertEquals(greater, less.later(greater));
+        assertEquals(greater, greater.later(less));
+    }
 }
