@@ -166,6 +166,7 @@ class CausalCrdtTest {
     @Test
     void joinWithinAnUpdateOfAReplica_isRefused() {
         Causal<DotMap<String, DotSet>> foreign = new AddWinsSet<String>(surroundings(2)).add("x");
+        set.add("own"); // The set now owns its store, so a join could take the shortcut for one event.
         Copies.markAsOwned(set);
 
         set.inOneDelta(() -> {
@@ -173,7 +174,7 @@ class CausalCrdtTest {
             assertThrows(IllegalStateException.class, () -> set.join(foreign, foreign.context()));
         });
 
-        assertEquals(Set.of(), set.value());
+        assertEquals(Set.of("own"), set.value());
     }
 
     @Test
