@@ -119,6 +119,19 @@ final class LeaseAgesTest {
     }
 
     @Test
+    void entriesOfADeletedMap_causeNoEvents() {
+        Replica one = open(Duration.ZERO);
+        Replica other = open(Duration.ZERO);
+        one.expiringMap("sessions").put("ann", "in", LEASE);
+        one.expiringMap("sessions").delete();
+        one.expiringMap("sessions").remove("bob");
+        pass(HOUR, one);
+        long events = one.stats().localEvents();
+        Talk.among(one, other);
+        assertEquals(events, one.stats().localEvents());
+    }
+
+    @Test
     void transactionOnTheMap_doesNotBeginOtherLeasesAgain() {
         Replica replica = open(Duration.ZERO);
         put(replica, "ann");
