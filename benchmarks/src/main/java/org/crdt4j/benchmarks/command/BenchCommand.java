@@ -112,7 +112,7 @@ public final class BenchCommand {
 
     private int readme(Request request) throws BenchException, IOException {
         PerformancePage table = PerformancePage.readmeTable();
-        List<Step> steps = ReadmeSteps.of(table, request.mode() == Request.Mode.SMOKE);
+        List<Step> steps = PagePart.allSteps(table, request.mode() == Request.Mode.SMOKE);
         Run run = run(request, "", Checkout.commit(repository), steps, List.of());
         out.print(table.render(SuiteResult.of(run)));
         if (!run.failed().isEmpty()) {

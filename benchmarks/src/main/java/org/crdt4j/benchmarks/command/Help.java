@@ -12,19 +12,19 @@ final class Help {
         workloads go to benchmarks/results; all others, and reports with pictures, to benchmarks/target/results.
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
-          --readme         measures and prints the table of the README, in about two minutes; stores nothing
-          --page           measures and rewrites the pages on performance, in ten minutes or more; the parts for --only:
+          --readme         measures and prints the table of the README, in about eight minutes; stores nothing
+          --page           measures and rewrites the pages on performance, in half an hour or more; the parts for --only:
                            updates, objects, nodes, libraries, cache, spaces, clients, editors, and those that are
                            measured only if they are named: bulk, sketch, small, records (half a minute each at most),
-                           start, memory, plain, events, upkeep, writes, confirmed (about a minute each),
-                           operations, documents, received, members (two), service (three), checkout,
-                           keystrokes (five), requests (eight), and restart (one), which opens what checkout has stored
+                           start, memory, upkeep, writes, confirmed (about a minute each), documents, members (two),
+                           checkout, keystrokes (five), plain, received, requests, events, operations (seven to ten),
+                           service (13), and restart (one), which opens what checkout has stored
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes
           --updates        one update through a replica (W12), beside 0.1.0; about four minutes
           --changes        one change of a large object (W13), beside 0.2.0; under five minutes
-          --service        reads and writes of request threads (W14), beside 0.6.0, Pekko and Hazelcast; seven minutes
+          --service        reads and writes of request threads (W14), beside 0.6.0, Pekko and Hazelcast; ten minutes
           --network        nodes on loopback sockets (W11, clusters, confirmed writes), in under six minutes
           --spaces         spaces on a private PostgreSQL, beside plain JDBC, in under 90 seconds; with --only million,
                            a million spaces in 256 MB of heap instead, in a few minutes

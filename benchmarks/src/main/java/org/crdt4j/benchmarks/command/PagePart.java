@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.PerformancePage;
 import org.crdt4j.benchmarks.report.PerformancePage.Cell;
 import org.crdt4j.benchmarks.report.Section;
-import org.crdt4j.benchmarks.service.Provider;
 
 /** The parts of the pages on performance. Each is measured and stored by itself, so that it can fail and be repeated alone. */
 enum PagePart {
@@ -44,13 +44,6 @@ enum PagePart {
     KEYSTROKES(Section.KEYSTROKES);
 
     private static final int OBJECT_COUNT = 100_000;
-
-    /** With two cores, the JVM needs three seconds to compile the path of an update through a replica. */
-    private static final Effort LONG_PATH = new Effort(1, 10, 5, 300, 1_024);
-
-    private static final Effort SHORT_PATH = new Effort(1, 3, 3, 150, 1_024);
-    private static final Effort EVENT = new Effort(1, 10, 3, 250, 1_024);
-    private static final Effort CACHED = new Effort(1, 5, 5, 200, 1_024);
 
     @SuppressWarnings("ImmutableEnumChecker") // made by Set.of
     private final Set<Section> sections;
@@ -104,9 +97,14 @@ enum PagePart {
     List<Step> steps(PerformancePage page, boolean isSmoke) {
         return cells(page).stream()
                 .filter(cell -> cell.measure().isTimed())
-                .map(cell -> cell.measure().section() == Section.SERVICE
-                        ? ServiceSteps.one(cell.measure(), Provider.valueOf(cell.contender()), cell.size(), isSmoke)
-                        : new Step(cell.measure(), parameters(cell), isSmoke ? Effort.SMOKE : effort(cell)))
+                .map(cell -> new Step(cell.measure(), parameters(cell), isSmoke ? Effort.SMOKE : PageEfforts.of(cell)))
+                .toList();
+    }
+
+    /** Returns the steps of all parts for the cells of a page. */
+    static List<Step> allSteps(PerformancePage page, boolean isSmoke) {
+        return Stream.of(values())
+                .flatMap(part -> part.steps(page, isSmoke).stream())
                 .toList();
     }
 
@@ -152,22 +150,8 @@ enum PagePart {
             parameters.put("contender", cell.contender());
         }
         if (cell.size() > 0) {
-            parameters.put("size", "" + cell.size());
+            parameters.put(cell.measure().section() == Section.SERVICE ? "threads" : "size", "" + cell.size());
         }
         return parameters;
-    }
-
-    private Effort effort(Cell cell) {
-        boolean isPlain = cell.contender().equals("FLOOR") || cell.measure() == Measure.TEXT_FLOOR;
-        Effort effort = switch (this) {
-            case UPDATES, OBJECTS -> isPlain ? SHORT_PATH : LONG_PATH;
-            case OPERATIONS -> isPlain ? SHORT_PATH : EVENT;
-            case PLAIN -> LONG_PATH;
-            case RECEIVED -> LONG_PATH.withWarmupTimes(cell.measure() == Measure.RECEIVED_TEXT ? 3 : 1);
-            case EVENTS -> EVENT;
-            case CACHE -> CACHED;
-            default -> SHORT_PATH;
-        };
-        return cell.size() > OBJECT_COUNT ? effort.withHeap(5 * 1_024) : effort;
     }
 }

@@ -19,11 +19,7 @@ final class ServiceSteps {
             Measure.SERVICE_MIXED,
             Measure.SERVICE_STORED_PUT);
 
-    private static final Effort SHORT_PATH = new Effort(1, 5, 5, 200, 1_024);
-    private static final Effort LONG_PATH = new Effort(1, 20, 5, 200, 1_024);
-
-    /** The peers run the most code, so the JVM needs the longest time to compile it. */
-    private static final Effort PEER = new Effort(1, 40, 5, 200, 1_024);
+    private static final Effort ONE_SECOND_OF_WARMUP = new Effort(1, 5, 5, 200, 1_024);
 
     private ServiceSteps() {}
 
@@ -44,14 +40,16 @@ final class ServiceSteps {
         return new Step(
                 measure,
                 Map.of("contender", provider.name(), "threads", "" + threads),
-                isSmoke ? Effort.SMOKE : effort(measure, provider, threads));
+                isSmoke
+                        ? Effort.SMOKE
+                        : ONE_SECOND_OF_WARMUP.withWarmupTimes(warmupSeconds(measure, provider, threads)));
     }
 
-    /* Many threads leave the JIT compiler little time. */
-    private static Effort effort(Measure measure, Provider provider, int threads) {
+    /** Returns the length of the warm-up. The peers run the most code, and many threads leave the JIT compiler little time. */
+    static int warmupSeconds(Measure measure, Provider provider, int threads) {
         boolean isShort = provider == Provider.FLOOR
                 || (measure.workload().equals("reads") && measure != Measure.SERVICE_SPACE_GET);
-        return (isPeer(provider) ? PEER : isShort ? SHORT_PATH : LONG_PATH).withWarmupTimes(threads > 2 ? 2 : 1);
+        return (isPeer(provider) ? 12 : isShort ? 2 : 6) * (threads > 2 ? 2 : 1);
     }
 
     private static boolean isPeer(Provider provider) {

@@ -26,7 +26,8 @@ public final class Docs {
 
     static final Path README = Path.of("README.md");
 
-    private static final Pattern README_TABLE = Pattern.compile("(?m)^\\| JMH.*\\R(\\|.*\\R)+");
+    /* The table, and the paragraph on its spreads. */
+    private static final Pattern README_TABLE = Pattern.compile("(?m)^\\| JMH.*\\R(\\|.*\\R)+\\RA figure is .*\\R");
 
     private final Path repository;
     private final Map<Path, String> files = new TreeMap<>();
@@ -52,7 +53,7 @@ public final class Docs {
     private void addReadme(SuiteResult result) throws IOException {
         Matcher table = README_TABLE.matcher(Files.readString(repository.resolve(README)));
         if (!table.find()) {
-            throw new IOException(README + " has no table that begins with \"| JMH\"");
+            throw new IOException(README + " has no table that begins with \"| JMH\", followed by \"A figure is\"");
         }
         files.put(
                 README,

@@ -3,8 +3,6 @@ package org.crdt4j.benchmarks.report;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -19,14 +17,16 @@ import org.crdt4j.benchmarks.report.Figure.Unit;
  *
  * <p>A cell is {@code {{MEASURE CONTENDER SIZE}}}. The contender defaults to {@code OURS} and the size to 0; a final {@code /s} turns a time
  * into a rate. {@code {{origin}}} stands for the machine, the JDK, the commit and the date of the figures that the page shows.
+ * {@code {{spread}}} stands for the greatest distance of a fork from its figure on the page, in percent.
  */
 public final class PerformancePage {
 
     private static final String ORIGIN = "{{origin}}";
+    private static final String SPREAD = "{{spread}}";
+    private static final String WIDE = "†";
     private static final String NOT_MEASURED = "not measured";
     private static final Pattern PLACE = Pattern.compile("\\{\\{(.*?)}}");
     private static final Pattern CELL = Pattern.compile("(\\w+)(?: ([A-Z]\\w*))?(?: (\\d+))?( /s)?");
-    private static final MathContext PRECISION = new MathContext(2);
 
     /* Plain code does less work, and the last four are this library: in the Kryo of an application, with documents, with an archive of
      * classes, and with a table of cases. */
@@ -96,7 +96,7 @@ public final class PerformancePage {
 
     /** {@return the cells, in the order of the page} */
     public List<Cell> cells() {
-        return PLACE.matcher(template.replace(ORIGIN, ""))
+        return PLACE.matcher(template.replace(ORIGIN, "").replace(SPREAD, ""))
                 .results()
                 .map(Cell::parse)
                 .toList();
@@ -110,18 +110,35 @@ public final class PerformancePage {
                 .orElse(NOT_MEASURED);
         return PLACE.matcher(template)
                 .replaceAll(place -> Matcher.quoteReplacement(
-                        place.group().equals(ORIGIN) ? origin : text(Cell.parse(place), result.results())));
+                        switch (place.group()) {
+                            case ORIGIN -> origin;
+                            case SPREAD -> widestSpread(result.results());
+                            default -> text(Cell.parse(place), result.results());
+                        }));
+    }
+
+    private String widestSpread(Results results) {
+        return cells().stream()
+                .flatMap(cell -> cell.in(results).stream())
+                .flatMap(figure ->
+                        results.spread(figure).map(spread -> spread.around(figure.value()) / figure.value()).stream())
+                .max(Double::compare)
+                .map(share -> (long) Math.ceil(100 * share) + " %")
+                .orElse(NOT_MEASURED);
     }
 
     private static String text(Cell cell, Results results) {
-        return cell.in(results)
-                .map(figure -> {
-                    String text = cell.isRate
-                            ? rounded(1e9 / figure.value(), Unit.COUNT)
-                            : rounded(figure.value(), figure.unit());
-                    return beatsOurs(figure, results) ? "**" + text + "**" : text;
-                })
-                .orElse(NOT_MEASURED);
+        return cell.in(results).map(figure -> text(cell, figure, results)).orElse(NOT_MEASURED);
+    }
+
+    private static String text(Cell cell, Figure figure, Results results) {
+        Optional<Spread> spread = results.spread(figure);
+        double distance = spread.map(forks -> forks.around(figure.value())).orElse(0.0);
+        String number = cell.isRate
+                ? Rounded.of(1e9 / figure.value(), Unit.COUNT)
+                : Rounded.of(figure.value(), distance, figure.unit());
+        return (beatsOurs(figure, results) ? "**" + number + "**" : number)
+                + (spread.filter(Spread::isWide).isPresent() ? WIDE : "");
     }
 
     /* All counts on the page are rates. */
@@ -131,27 +148,13 @@ public final class PerformancePage {
                         .in(results)
                         .filter(ours -> figure.unit() == Unit.COUNT
                                 ? figure.value() > ours.value()
-                                : figure.value() < ours.value())
+                                : range(figure, results).isBelow(range(ours, results)))
                         .filter(ours ->
-                                !rounded(ours.value(), ours.unit()).equals(rounded(figure.value(), ours.unit())))
+                                !Rounded.of(ours.value(), ours.unit()).equals(Rounded.of(figure.value(), ours.unit())))
                         .isPresent();
     }
 
-    /* A short run is not good for more than two digits. */
-    private static String rounded(double exact, Unit unit) {
-        BigDecimal value = BigDecimal.valueOf(exact).round(PRECISION);
-        List<String> units = switch (unit) {
-            case NANOSECONDS -> List.of(" ns", " µs", " ms", " s");
-            case BYTES -> List.of(" B", " kB", " MB", " GB");
-            case COUNT -> List.of("");
-        };
-        int power = 0;
-        for (; value.doubleValue() >= 1_000 && power < units.size() - 1; power++) {
-            value = value.movePointLeft(3);
-        }
-        return (value.doubleValue() >= 1_000
-                        ? Quantity.count(value.longValue())
-                        : value.stripTrailingZeros().toPlainString())
-                + units.get(power);
+    private static Spread range(Figure figure, Results results) {
+        return results.spread(figure).orElseGet(() -> new Spread(figure.value(), figure.value()));
     }
 }

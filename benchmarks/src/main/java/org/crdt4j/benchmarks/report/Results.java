@@ -5,11 +5,13 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.crdt4j.benchmarks.report.Figure.Unit;
@@ -26,6 +28,7 @@ public final class Results {
 
     private final JsonArray entries;
     private final List<Figure> figures = new ArrayList<>();
+    private final Map<Figure, Spread> spreads = new HashMap<>();
     private final Set<String> machines = new LinkedHashSet<>();
     private final Map<List<Object>, Double> allocated = new HashMap<>();
 
@@ -45,7 +48,9 @@ public final class Results {
         for (JsonElement entry : entries) {
             JsonObject object = entry.getAsJsonObject();
             if (object.has("benchmark")) {
-                figures.add(timed(object));
+                Figure figure = timed(object);
+                figures.add(figure);
+                spreadOf(object.getAsJsonObject("primaryMetric")).ifPresent(spread -> spreads.put(figure, spread));
             } else if (!object.has("allocated")) {
                 figures.add(exact(object));
             }
@@ -62,6 +67,11 @@ public final class Results {
         return figures.stream()
                 .filter(figure -> figure.measure().section() == section)
                 .toList();
+    }
+
+    /** Returns the range of the forks of a figure. It is empty unless JMH has measured the figure in several forks. */
+    Optional<Spread> spread(Figure figure) {
+        return Optional.ofNullable(spreads.get(figure));
     }
 
     /** Returns the JVMs that the figures come from. */
@@ -155,7 +165,8 @@ public final class Results {
                 entry.get("vmName").getAsString() + " " + entry.get("vmVersion").getAsString());
         JsonObject parameters = entry.has("params") ? entry.getAsJsonObject("params") : new JsonObject();
         JsonObject metric = entry.getAsJsonObject("primaryMetric");
-        double[] iterations = iterations(metric);
+        double[] iterations =
+                forks(metric).stream().flatMapToDouble(Arrays::stream).sorted().toArray();
         Measure measure = measure(entry.get("benchmark").getAsString());
         int size = Integer.parseInt(parameter(parameters, SIZE_PARAMETERS, "0"));
         String contender = parameter(parameters, CONTENDER_PARAMETERS, Comparison.OURS);
@@ -171,17 +182,22 @@ public final class Results {
                 allocated.getOrDefault(List.of(measure, size, contender), profiled));
     }
 
-    /** Returns the iterations of all forks in nanoseconds for an operation, in ascending order. */
-    private static double[] iterations(JsonObject metric) {
-        List<Double> all = new ArrayList<>();
-        for (JsonElement fork : metric.getAsJsonArray("rawData")) {
-            fork.getAsJsonArray().forEach(iteration -> all.add(iteration.getAsDouble()));
-        }
+    private static Optional<Spread> spreadOf(JsonObject metric) {
+        double[] medians =
+                forks(metric).stream().mapToDouble(Results::median).sorted().toArray();
+        return medians.length < 2 ? Optional.empty() : Optional.of(new Spread(medians[0], medians[medians.length - 1]));
+    }
+
+    /** Returns the iterations of each fork in nanoseconds for an operation, in ascending order. */
+    private static List<double[]> forks(JsonObject metric) {
         String unit = metric.get("scoreUnit").getAsString();
-        return all.stream()
-                .mapToDouble(score -> unit.equals("ops/s") ? 1e9 / score : score * nanosecondsIn(unit))
-                .sorted()
-                .toArray();
+        return metric.getAsJsonArray("rawData").asList().stream()
+                .map(fork -> fork.getAsJsonArray().asList().stream()
+                        .mapToDouble(JsonElement::getAsDouble)
+                        .map(score -> unit.equals("ops/s") ? 1e9 / score : score * nanosecondsIn(unit))
+                        .sorted()
+                        .toArray())
+                .toList();
     }
 
     private static double median(double[] sorted) {

@@ -146,7 +146,7 @@ public final class SuiteResult {
                 ? usual
                 : parts.entrySet().stream()
                         .map(other -> other.getKey() + " for " + String.join(", ", other.getValue()))
-                        .collect(Collectors.joining("; ", usual + " (exceptions by [part](#method): ", ")"));
+                        .collect(Collectors.joining("; ", usual + " (exceptions by part: ", ")"));
     }
 
     /** Formats the result for {@link #read}. */

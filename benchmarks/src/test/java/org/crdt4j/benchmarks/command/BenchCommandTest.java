@@ -92,7 +92,7 @@ class BenchCommandTest {
     void readme_printsTheWholeTable_andKeepsNothing() throws IOException {
         assertEquals(0, run("--readme", "--smoke"), err::toString);
         String table = out.toString(StandardCharsets.UTF_8);
-        assertTrue(table.startsWith("| JMH") && !table.contains("not measured"), table);
+        assertTrue(table.startsWith("| JMH") && !table.contains("| not measured"), table);
         assertEquals(List.of(), files());
     }
 

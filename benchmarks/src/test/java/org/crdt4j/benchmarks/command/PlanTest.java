@@ -102,7 +102,7 @@ class PlanTest {
     }
 
     @Test
-    void page_isCoveredByItsParts_inUnderSevenMinutes() throws IOException, BenchException {
+    void page_isCoveredByItsParts_inUnderHalfAnHour() throws IOException, BenchException {
         PerformancePage page = PerformancePage.read();
         List<PerformancePage.Cell> cells = new ArrayList<>();
         double seconds = 0;
@@ -113,7 +113,7 @@ class PlanTest {
             }
         }
         assertEquals(Set.copyOf(page.cells()), Set.copyOf(cells));
-        assertTrue(seconds < TEN_MINUTES * 0.7, "it takes " + Durations.text(seconds));
+        assertTrue(seconds < TEN_MINUTES * 3, "it takes " + Durations.text(seconds));
     }
 
     @Test
@@ -148,11 +148,19 @@ class PlanTest {
     }
 
     @Test
-    void readme_hasAStepForEachCell_inUnderThreeMinutes() throws IOException {
+    void readme_hasAStepForEachCell_inUnderTenMinutes() throws IOException {
         PerformancePage table = PerformancePage.readmeTable();
-        List<Step> steps = ReadmeSteps.of(table, false);
+        List<Step> steps = PagePart.allSteps(table, false);
         assertEquals(table.cells().size(), steps.size());
-        assertTrue(Plan.seconds(steps, List.of()) < 180);
+        assertTrue(Plan.seconds(steps, List.of()) < TEN_MINUTES);
+    }
+
+    @Test
+    void eachPublishedFigure_hasThreeForks_andIterationsOfASecond() throws IOException {
+        for (Step step : PagePart.allSteps(PerformancePage.read(), false)) {
+            Effort effort = step.effort();
+            assertTrue(effort.forks() >= 3 && effort.warmups() >= 2 && effort.millis() >= 1_000, step::label);
+        }
     }
 
     @Test

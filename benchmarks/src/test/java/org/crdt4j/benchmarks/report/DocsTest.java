@@ -47,7 +47,7 @@ class DocsTest {
     void docs_areWrittenOnce_andAChangeByHandIsSeen() throws IOException {
         Path results = Files.createDirectories(folder.resolve(Docs.RESULTS));
         Files.copy(REPOSITORY.resolve(Docs.RESULTS).resolve("page.json"), results.resolve("page.json"));
-        Files.writeString(folder.resolve(Docs.README), "Before\n\n| JMH |\n| old |\n\nAfter\n");
+        Files.writeString(folder.resolve(Docs.README), "Before\n\n| JMH |\n| old |\n\nA figure is old.\n\nAfter\n");
         Files.writeString(
                 results.resolve("workloads.json"),
                 SuiteResult.of(ReportTest.run(ReportTest.RAW)).json());
@@ -76,6 +76,31 @@ class DocsTest {
                 "1 ms, **380 µs**, 15,000,000, 86 B, 1.2 kB, not measured;"
                         + " 2 shared cores & more; JDK 17.0.15; commit abc1234; 2026-01-02",
                 page.render(result));
+    }
+
+    @Test
+    void jmhCells_showTheFarthestFork_andAreMarkedIfForksDifferByMoreThanAQuarter() {
+        SuiteResult result = timed("[[99, 100, 900], [104, 104, 104], [125, 125, 1]]", "[[1390], [1400], [1750]]");
+        PerformancePage page = new PerformancePage("{{SET_JOIN 10}}, {{SET_JOIN PEKKO 10}}; {{spread}}");
+
+        assertEquals("100±30 ns, 1.4±0.4 µs†; 25 %", page.render(result));
+    }
+
+    @Test
+    void peer_isBoldOnlyIfAllItsForksAreFaster() {
+        PerformancePage page = new PerformancePage("{{SET_JOIN PEKKO 10}}");
+
+        assertEquals("40±9 ns", page.render(timed("[[48], [55], [56]]", "[[40], [40], [49]]")));
+        assertEquals("**40±7 ns**", page.render(timed("[[48], [55], [56]]", "[[40], [40], [47]]")));
+    }
+
+    private static SuiteResult timed(String forksOfOurs, String forksOfPekko) {
+        String entry = """
+            {"benchmark": "a.W4SetJoin.join", "vmName": "VM", "vmVersion": "17", "params": {"contender": "%s", "size": "10"},
+             "primaryMetric": {"scoreUnit": "ns/op", "rawData": %s}}
+            """;
+        return SuiteResult.of(ReportTest.run(
+                "[" + entry.formatted("OURS", forksOfOurs) + "," + entry.formatted("PEKKO", forksOfPekko) + "]"));
     }
 
     @Test
@@ -112,7 +137,7 @@ class DocsTest {
 
         assertEquals(
                 "1 ns 1 ns 1 ns 1 ns; a machine; JDK 17;"
-                        + " commit bbb (exceptions by [part](#method): aaa for `bulk`; ccc for `records`); 2026-01-02",
+                        + " commit bbb (exceptions by part: aaa for `bulk`; ccc for `records`); 2026-01-02",
                 new PerformancePage("{{BULK_PUT}} {{SKETCH_NUMBER}} {{START_ADD}} {{RECORD_CHANGE}}; {{origin}}")
                         .render(result));
     }

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.report;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import org.crdt4j.benchmarks.report.Figure.Unit;
+
+/** Formats the numbers of the pages on performance. The runs are not good for more than two digits. */
+final class Rounded {
+
+    private static final MathContext PRECISION = new MathContext(2);
+
+    private Rounded() {}
+
+    /** Formats a value, such as {@code 1.4 µs}. */
+    static String of(double exact, Unit unit) {
+        return of(exact, 0, unit);
+    }
+
+    /** Formats a value with a distance, which is rounded up to the last digit of the value, such as {@code 1.4±0.1 µs}. */
+    static String of(double exact, double distance, Unit unit) {
+        BigDecimal value = BigDecimal.valueOf(exact).round(PRECISION);
+        int lastDigit = value.scale() - value.precision() + PRECISION.getPrecision();
+        BigDecimal margin = BigDecimal.valueOf(distance).setScale(lastDigit, RoundingMode.UP);
+        List<String> units = switch (unit) {
+            case NANOSECONDS -> List.of(" ns", " µs", " ms", " s");
+            case BYTES -> List.of(" B", " kB", " MB", " GB");
+            case COUNT -> List.of("");
+        };
+        int power = 0;
+        for (; value.doubleValue() >= 1_000 && power < units.size() - 1; power++) {
+            value = value.movePointLeft(3);
+            margin = margin.movePointLeft(3);
+        }
+        return digits(value) + (distance > 0 ? "±" + digits(margin) : "") + units.get(power);
+    }
+
+    private static String digits(BigDecimal value) {
+        return value.doubleValue() >= 1_000
+                ? Quantity.count(value.longValue())
+                : value.stripTrailingZeros().toPlainString();
+    }
+}
