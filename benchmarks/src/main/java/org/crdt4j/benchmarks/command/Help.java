@@ -18,7 +18,7 @@ final class Help {
                            measured only if they are named: bulk, sketch, small, records (half a minute each at most),
                            start, memory, upkeep, writes, confirmed (about a minute each), documents, members (two),
                            checkout, keystrokes (five), plain, received, requests, events, operations (seven to ten),
-                           service (13), and restart (one), which opens what checkout has stored
+                           service (14), and restart (one), which opens what checkout has stored
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes
