@@ -13,11 +13,11 @@ final class Help {
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
           --readme         measures and prints the table of the README, in about eight minutes; stores nothing
-          --page           measures and rewrites the pages on performance, in half an hour or more; the parts for --only:
+          --page           measures and rewrites the pages on performance, in 25 minutes or more; the parts for --only:
                            updates, objects, nodes, libraries, cache, spaces, clients, editors, and those that are
                            measured only if they are named: bulk, sketch, small, records (half a minute each at most),
                            start, memory, upkeep, writes, confirmed (about a minute each), documents, members (two),
-                           checkout, keystrokes (five), plain, received, requests, events, operations (seven to ten),
+                           checkout, keystrokes (four), plain, received, requests, events, operations (six to ten),
                            service (14), and restart (one), which opens what checkout has stored
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size

@@ -6,12 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openjdk.jmh.runner.options.TimeValue;
 
 /** The files generated from the stored results. */
 class DocsTest {
@@ -35,6 +40,28 @@ class DocsTest {
         assertTrue(PerformancePage.library()
                 .cells()
                 .containsAll(PerformancePage.readmeTable().cells()));
+    }
+
+    @Test
+    void publishedJmhFigures_haveThreeForks_andIterationsOfASecond() throws IOException {
+        Results results = SuiteResult.read(REPOSITORY.resolve(Docs.RESULTS).resolve("page.json"))
+                .results();
+        List<JsonObject> timed = results.entries().asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(entry -> entry.has("benchmark"))
+                .toList();
+
+        assertFalse(timed.isEmpty());
+        for (JsonObject entry : timed) {
+            JsonArray forks = entry.getAsJsonObject("primaryMetric").getAsJsonArray("rawData");
+            assertTrue(forks.size() >= 3, entry::toString);
+            assertTrue(isAtLeastASecond(entry.get("warmupTime")), entry::toString);
+            assertTrue(isAtLeastASecond(entry.get("measurementTime")), entry::toString);
+        }
+    }
+
+    private static boolean isAtLeastASecond(JsonElement time) {
+        return TimeValue.fromString(time.getAsString()).convertTo(TimeUnit.MILLISECONDS) >= 1_000;
     }
 
     @Test
