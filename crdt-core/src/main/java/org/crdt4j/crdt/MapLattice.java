@@ -4,6 +4,7 @@ package org.crdt4j.crdt;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.crdt4j.internal.Halving;
 import org.crdt4j.internal.LayeredMap;
 
@@ -24,7 +25,7 @@ record MapLattice<K, V>(Lattice<V> values) implements Lattice<Map<K, V>> {
         }
         LayeredMap<K, V> joined = null;
         for (Map.Entry<K, V> entry : other.entrySet()) {
-            V mine = one.get(entry.getKey());
+            V mine = one.get(Objects.requireNonNull(entry.getKey(), "key"));
             V before = mine == null ? values.bottom() : mine;
             V after = values.join(before, entry.getValue());
             if (!after.equals(before)) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.internal.Halving;
 import org.crdt4j.internal.LayeredMap;
@@ -35,7 +36,7 @@ record UnionLattice<E>() implements Lattice<Set<E>> {
             one.forEach(element -> joined.put(element, true));
         }
         for (E element : other) {
-            if (joined.get(element) == null) {
+            if (joined.get(Objects.requireNonNull(element, "element")) == null) {
                 joined.put(element, true);
             }
         }

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -168,6 +170,29 @@ final class RefusalsInUpdatesTest {
         seen.update(it -> it.update(Set.of("first")));
 
         assertEquals(List.of(new ValueChange<>(Set.of(), Set.of("first"))), reports);
+    }
+
+    @Test
+    void nullKeyInALatticeOfMaps_isRefused_andTheOtherKeysStayReadable() {
+        Lattice<Map<String, Optional<Integer>>> scores = Lattice.mapOf(Lattice.maxOf());
+        var best = replica.object("best", LatticeVariable.type("scores", scores));
+        best.update(it -> it.update(Map.of("ann", Optional.of(7))));
+        Map<String, Optional<Integer>> withNull = new LinkedHashMap<>(Map.of("bob", Optional.of(3)));
+        withNull.put(null, Optional.of(1));
+
+        assertThrows(NullPointerException.class, () -> best.update(it -> it.update(withNull)));
+
+        assertEquals(Map.of("ann", Optional.of(7)), Map.copyOf(best.read(LatticeVariable::value)));
+    }
+
+    @Test
+    void nullElementInAUnion_isRefused_andTheOtherElementsStayReadable() {
+        var seen = replica.object("seen", LatticeVariable.type("union", Lattice.<String>union()));
+        seen.update(it -> it.update(Set.of("first")));
+
+        assertThrows(NullPointerException.class, () -> seen.update(it -> it.update(Collections.singleton(null))));
+
+        assertEquals(Set.of("first"), Set.copyOf(seen.read(LatticeVariable::value)));
     }
 
     private record Version(String text) implements Comparable<Version> {
