@@ -25,6 +25,9 @@ import org.junit.jupiter.api.Test;
 /**
  * Replicas write, restart and are restored without their storage noticing, and exchange changes in every way. In the end each write that some
  * replica has is at all of them exactly once, or a replica still refuses a peer. It uses only the API of 0.2.0.
+ *
+ * <p>The repair is not guaranteed, as docs/operate/storage.md says, so a new seed can fail. The seed 1016888657 does, also on 1.0.0 and 1.1.0.
+ * After two restores, its replica makes an operation that depends on operations that no replica has any more, so a counter lacks it.
  */
 class RestoreSimulationTest {
 
