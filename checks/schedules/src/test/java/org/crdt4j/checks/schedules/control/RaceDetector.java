@@ -29,12 +29,12 @@ final class RaceDetector {
         }
     };
 
-    private final Map<Thread, Actor> actors = new IdentityHashMap<>();
+    private final IdentityHashMap<Thread, Actor> actors = new IdentityHashMap<>();
     private final Map<Channel, int[]> channels = new HashMap<>();
-    private final Map<Object, Map<Object, Cell>> cells = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Map<Object, Cell>> cells = new IdentityHashMap<>();
 
     /* the first write to a field of each object that has only final fields */
-    private final Map<Object, Access> publications = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Access> publications = new IdentityHashMap<>();
     private final Map<String, Set<String>> races;
 
     private static final class Actor {
