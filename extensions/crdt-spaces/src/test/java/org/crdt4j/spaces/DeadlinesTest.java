@@ -67,7 +67,8 @@ final class DeadlinesTest extends DeadlineScenarios {
         abandonCarts(new Line(processes.store), this::withCarts, names("due/", 7));
         pass(SURELY_OVER);
         abandonCarts(new Line(processes.store), this::withCarts, names("idle/", 300));
-        Running server = processes.start(this::withCarts);
+        /* A notification during a load causes a read in the background, which could be counted for the second round. */
+        Running server = processes.start(new Line(processes.store).deaf(), this::withCarts);
 
         round(server);
         assertEquals(7, server.spaces().stats().loads());
