@@ -35,6 +35,9 @@ final class HeldEntries {
             .register(CountedKey.class, 100, (CountedKey key) -> use(key), (Integer number) -> new CountedKey(number))
             .build();
 
+    /** Runs whenever a step uses a key while the lock is free. */
+    Runnable outsideTheLock = () -> {};
+
     private final BitSet inThisHold = new BitSet();
     private Replica watched;
     private int keys;
@@ -52,6 +55,7 @@ final class HeldEntries {
                 inThisHold.set(key.number);
             } else {
                 endHold();
+                outsideTheLock.run();
             }
         }
         return key.number;

@@ -2,9 +2,11 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The work on many small objects is done in steps, between which the replica's lock is free. */
+/** The work on many small objects is done in steps, between which the replica's lock is free. The steps share their flushes, and end beside writers. */
 @Tag("slow")
 class ManyObjectsLockTest {
 
@@ -35,14 +37,19 @@ class ManyObjectsLockTest {
             "compact", Replica::compact);
 
     private Duration elapsed = Duration.ZERO;
-    private final Replica eu = open("eu");
+    private final CountedDisk disk = new CountedDisk();
+    private final Replica eu = builder("eu").storage(disk).open();
+    private int holds;
 
     private Replica open(String name) {
+        return builder(name).open();
+    }
+
+    private ReplicaBuilder builder(String name) {
         return Replica.builder(name)
                 .time(() -> Instant.ofEpochSecond(1_000_000).plus(elapsed))
                 .ticker(() -> elapsed.toNanos())
-                .timeToLive("cart/", Duration.ofDays(1))
-                .open();
+                .timeToLive("cart/", Duration.ofDays(1));
     }
 
     private void fill(int from, int to) {
@@ -136,6 +143,114 @@ class ManyObjectsLockTest {
         fill(3_000, 3_100);
         CALLS.get(call).accept(eu);
         assertEquals(1_000, filled());
+    }
+
+    /** Returns the flushes of a call, after each of whose holds of the lock a writer adds some carts. */
+    private int flushesBesideAWriter(int cartsPerHold, Runnable call) {
+        Runnable write = () -> {
+            assertTrue(++holds < 200, "the call does not end");
+            int first = 1_000_000 + holds * cartsPerHold;
+            disk.asAnotherThread(() -> fill(first, first + cartsPerHold));
+        };
+        eu.parts().updates().setLog(event -> {}, write);
+        try {
+            return disk.flushesOf(call);
+        } finally {
+            eu.parts().updates().setLog(event -> {}, () -> {});
+        }
+    }
+
+    private long oldCarts(Replica replica, int count) {
+        return IntStream.range(0, count)
+                .filter(cart -> !replica.set("cart/" + cart).isEmpty())
+                .count();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"digest,1", "tick,1", "audit,1", "expire,4"})
+    void callAfterAnImport_sharesItsFlushes(String call, int most) {
+        fill(0, 3_000);
+        int flushes = flushesBesideAWriter(1, () -> CALLS.get(call).accept(eu));
+        assertTrue(holds > 5 && flushes <= most, flushes + " flushes in " + holds + " holds");
+        assertEquals(0, disk.unflushedRecords());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"digest,1", "tick,1", "expire,4", "compact,1"})
+    void massExpiry_flushesOnceForAThousandObjectsAtMost_andIsOnTheDiskAtTheEnd(String call, int most) {
+        fill(0, 3_000);
+        elapsed = Duration.ofDays(2);
+        int flushes = disk.flushesOf(() -> CALLS.get(call).accept(eu));
+        assertTrue(flushes <= most, flushes + " flushes");
+        assertEquals(0, disk.unflushedRecords());
+        assertEquals(Set.of(), eu.names());
+    }
+
+    @Test
+    void digestThatArrives_flushesOnce() {
+        fill(0, 3_000);
+        byte[] digest = open("us").digest();
+        assertEquals(1, flushesBesideAWriter(1, () -> eu.receive(digest)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"digest", "tick", "audit", "expire", "compact"})
+    void call_endsBesideAWriterThatIsFasterThanItsSteps(String call) {
+        fill(0, 600);
+        elapsed = Duration.ofDays(2);
+        flushesBesideAWriter(600, () -> CALLS.get(call).accept(eu));
+        assertEquals(call.equals("audit") ? 600 : 0, oldCarts(eu, 600));
+    }
+
+    @Test
+    void expireThatLeavesWorkToTheNextCall_storesTheAgesOfEarlierWrites() {
+        fill(0, 300);
+        flushesBesideAWriter(200, eu::expire);
+
+        elapsed = Duration.ofDays(2);
+        InMemoryStorage afterACrash = new InMemoryStorage();
+        disk.loadSnapshot().ifPresent(afterACrash::replaceBy);
+        disk.loadRecords().forEach(afterACrash::append);
+        Replica restarted = builder("eu").storage(afterACrash).open();
+        restarted.expire();
+
+        assertEquals(0, oldCarts(restarted, 300));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"digest", "tick", "expire", "compact"})
+    void listener_hearsOfAStepOnlyWhenItIsOnTheDisk(String call) {
+        fill(0, 300);
+        elapsed = Duration.ofDays(2);
+        List<Integer> unflushed = new ArrayList<>();
+        eu.onPush(push -> unflushed.add(disk.unflushedRecords()));
+        eu.onChange("cart/", change -> unflushed.add(disk.unflushedRecords()));
+        CALLS.get(call).accept(eu);
+        assertTrue(unflushed.size() > 300);
+        assertEquals(Set.of(0), Set.copyOf(unflushed));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "digest,true",
+        "tick,true",
+        "expire,true",
+        "compact,true",
+        "digest,false",
+        "tick,false",
+        "expire,false",
+        "compact,false"
+    })
+    void callThatFindsTheDiskFull_throwsTheExceptionOfTheStorage(String call, boolean hasListener) {
+        fill(0, 300);
+        elapsed = Duration.ofDays(2);
+        List<Object> heard = new ArrayList<>();
+        if (hasListener) {
+            eu.onChange("cart/", heard::add);
+        }
+        disk.fill();
+        assertThrows(UncheckedIOException.class, () -> CALLS.get(call).accept(eu));
+        assertEquals(List.of(), heard);
     }
 
     @Test

@@ -32,6 +32,7 @@ import org.crdt4j.op.OpSequence;
 import org.crdt4j.op.OpTwoPhaseSet;
 import org.crdt4j.replica.HeldEntries.CountedKey;
 import org.crdt4j.replica.message.BatchLimits;
+import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.types.TypeRows;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.tree.MovableTree;
@@ -42,7 +43,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An answer, a snapshot or an export encodes or hashes a bounded number of entries in one hold of the lock, whatever the size of an object. */
+/**
+ * An answer, a snapshot or an export encodes or hashes a bounded number of entries in one hold of the lock, whatever the size of an object.
+ * It ends beside a writer, and waits for the disk at most once for each message.
+ */
 @Tag("slow")
 final class ShortHoldsTest {
 
@@ -172,6 +176,47 @@ final class ShortHoldsTest {
         assertEquals(2, answer.size(), "the rows, and the end of the answer");
         answer.forEach(peer::receive);
         assertEquals(RandomEdits.values(sender), RandomEdits.values(peer));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"answer", "messages", "snapshot", "export"})
+    void workInSteps_endsBesideAWriterThatNeverPauses_andSharesItsFlushes(String work) {
+        limits = limits.withParts(limits.partBytes() / DIVISOR, PART).withRecentEvents(2);
+        CountedDisk disk = new CountedDisk();
+        Replica sender = builder().storage(disk).open();
+        Replica peer = builder().open();
+        List<CountedKey> early = keys(16 * PART);
+        sender.set(NAME).addAll(early);
+        byte[] request = Talk.encode(new Message.Pull(peer.version(), false));
+        List<byte[]> messages = new ArrayList<>();
+        Runnable call = switch (work) {
+            case "answer" -> () -> sender.receive(request).replies().forEachRemaining(messages::add);
+            case "messages" -> () -> sender.messagesSince(peer.version()).forEachRemaining(messages::add);
+            case "snapshot" -> sender::checkpoint;
+            default -> () -> sender.exportTo(directory.resolve("export"));
+        };
+        writeAfterEachKey(sender, disk, 10 * early.size());
+
+        int flushes = disk.flushesOf(() -> held.step(sender, () -> {
+            call.run();
+            return true;
+        }));
+
+        assertTrue(sender.set(NAME).size() > early.size(), "the writer has not run");
+        assertTrue(flushes <= messages.size() + 1, flushes + " flushes for " + messages.size() + " messages");
+    }
+
+    /* For each key that the work reads, the writer adds two. */
+    private void writeAfterEachKey(Replica replica, CountedDisk disk, int mostKeys) {
+        held.outsideTheLock = new Runnable() {
+            @Override
+            public void run() {
+                assertTrue(replica.set(NAME).size() < mostKeys, "the work does not end");
+                held.outsideTheLock = () -> {};
+                disk.asAnotherThread(() -> replica.set(NAME).addAll(keys(2)));
+                held.outsideTheLock = this;
+            }
+        };
     }
 
     private ReplicaBuilder builder() {
