@@ -8,14 +8,19 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.replica.types.TypeRow;
 import org.crdt4j.replica.types.TypeRows;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a readable object at one moment. Reading it needs no lock.
  *
  * @param value returns the value, or throws what the object throws
  * @param visibleDots passes on the dots of the visible content; none for an expiring map
+ * @param knownValue the value if the snapshot had to compute it, and otherwise null
  */
-public record FrozenValue(Supplier<Object> value, Consumer<DotConsumer> visibleDots) {
+public record FrozenValue(
+        Supplier<Object> value,
+        Consumer<DotConsumer> visibleDots,
+        @Nullable Object knownValue) {
 
     /** Takes a snapshot. The caller holds the replica's lock. If a copy can share the state, the value is computed later from that copy. */
     public static FrozenValue of(ObjectEntry<?, ?, ?> entry, ReplicaState state) {
@@ -23,24 +28,25 @@ public record FrozenValue(Supplier<Object> value, Consumer<DotConsumer> visibleD
                 ? TypeRows.of(entry.crdt()).copying() == TypeRow.Copying.SHARED
                 : entry.canBeCopied();
         if (!isShared) {
-            return new FrozenValue(presentValue(entry), action -> {});
+            return presentValue(entry);
         }
         Object content = entry.content();
         CausalContext clock = entry.clock().snapshot();
         Supplier<ObjectEntry<?, ?, ?>> copy =
                 () -> entry.with(content, new ObjectContext(state, new MutableCausalContext(clock)));
         return new FrozenValue(
-                () -> copy.get().crdt().value(), action -> copy.get().forEachVisibleDot(action));
+                () -> copy.get().crdt().value(), action -> copy.get().forEachVisibleDot(action), null);
     }
 
-    private static Supplier<Object> presentValue(ObjectEntry<?, ?, ?> entry) {
+    private static FrozenValue presentValue(ObjectEntry<?, ?, ?> entry) {
         try {
             Object value = entry.hold(live -> live.value());
-            return () -> value;
+            return new FrozenValue(() -> value, action -> {}, value);
         } catch (RuntimeException noValue) {
-            return () -> {
+            Supplier<Object> refusal = () -> {
                 throw noValue;
             };
+            return new FrozenValue(refusal, action -> {}, null);
         }
     }
 }
