@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeValue;
+import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +18,10 @@ public abstract sealed class ExtremeRegister<V extends Comparable<? super V>>
     private final Lattice<Optional<V>> lattice;
     private final transient Consumer<Object> admission;
 
-    ExtremeRegister(Lattice<Optional<V>> lattice, Consumer<Object> admission) {
+    ExtremeRegister(Lattice<Optional<V>> lattice, @Nullable ReplicaContext context) {
         super(new LatticeValue<>(lattice.bottom(), lattice));
         this.lattice = lattice;
-        this.admission = admission;
+        admission = context == null ? value -> {} : context.keyAdmission(); // releases up to 1.1.0 took a null
     }
 
     /**

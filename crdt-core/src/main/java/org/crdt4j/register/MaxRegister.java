@@ -53,7 +53,7 @@ public final class MaxRegister<V extends Comparable<? super V>> extends ExtremeR
      * @param replicaContext the context of its replica
      */
     public MaxRegister(ReplicaContext replicaContext) {
-        super(Lattice.maxOf(), replicaContext.keyAdmission());
+        super(Lattice.maxOf(), replicaContext);
     }
 
     /** Returns the type descriptor. */

@@ -53,7 +53,7 @@ public final class MinRegister<V extends Comparable<? super V>> extends ExtremeR
      * @param replicaContext the context of its replica
      */
     public MinRegister(ReplicaContext replicaContext) {
-        super(Lattice.minOf(), replicaContext.keyAdmission());
+        super(Lattice.minOf(), replicaContext);
     }
 
     /** Returns the type descriptor. */
