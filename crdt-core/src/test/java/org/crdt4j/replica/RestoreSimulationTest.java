@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Replicas write, restart and are restored without their storage noticing, and exchange changes in every way. In the end each write that some
- * replica has is at all of them exactly once, or a replica still refuses a peer. It uses only the API of 0.2.0.
+ * replica has is at all of them exactly once, or a replica still refuses a peer.
  *
- * <p>The repair is not guaranteed, as docs/operate/storage.md says, so a new seed can fail. The seed 1016888657 does, also on 1.0.0 and 1.1.0.
- * After two restores, its replica makes an operation that depends on operations that no replica has any more, so a counter lacks it.
+ * <p>The repair is not guaranteed, as docs/operate/storage.md says. If replicas have refused each other and a disk is then given up,
+ * an operation can depend on one that no replica has any more. It waits for ever, and a counter lacks exactly the operations that wait.
  */
 class RestoreSimulationTest {
 
@@ -45,6 +45,19 @@ class RestoreSimulationTest {
             }
         }
         assertTrue(Scale.isReplay() || repaired > refused, repaired + " repaired, " + refused + " refused");
+    }
+
+    @Test
+    void operationWhosePredecessorWasOnAGivenUpDisk_waitsForEver() {
+        Cluster cluster = new Cluster(1016888657, true);
+
+        assertTrue(cluster.hasRefused && !cluster.isRefusing);
+        cluster.assertAllWrites();
+        for (Site site : cluster.sites) {
+            var operations = site.replica.operations("operations", OpPnCounter.type());
+            assertEquals(1, operations.pending());
+            assertEquals(1, operations.<Long>read(OpPnCounter::value));
+        }
     }
 
     @Test
@@ -260,11 +273,14 @@ class RestoreSimulationTest {
                 assertEquals(text, replica.text("text").toString(), where);
                 assertEquals(
                         model.listed, Set.copyOf(replica.movableList("list").snapshot()), where);
-                assertEquals(
-                        model.operated,
-                        replica.operations("operations", OpPnCounter.type()).<Long>read(OpPnCounter::value),
-                        where);
+                assertOperations(model.operated, replica, where);
             }
+        }
+
+        private void assertOperations(long expected, Replica replica, String where) {
+            var operations = replica.operations("operations", OpPnCounter.type());
+            assertTrue(operations.pending() == 0 || hasRefused, "an operation waits without a refusal, " + where);
+            assertEquals(expected - operations.pending(), operations.<Long>read(OpPnCounter::value), where);
         }
     }
 }
