@@ -104,6 +104,12 @@ final class StoredDirectoriesTest {
                 "1.1.0-killed",
                 "1.1.0-torn",
                 "1.1.0-pieces",
+                "1.2.0-clean",
+                "1.2.0-crashed",
+                "1.2.0-generations",
+                "1.2.0-killed",
+                "1.2.0-torn",
+                "1.2.0-pieces",
                 "0.3.0-compacted",
                 "0.4.0-compacted",
                 "0.5.0-compacted",
@@ -113,7 +119,8 @@ final class StoredDirectoriesTest {
                 "0.9.0-compacted",
                 "0.10.0-compacted",
                 "1.0.0-compacted",
-                "1.1.0-compacted"
+                "1.1.0-compacted",
+                "1.2.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);

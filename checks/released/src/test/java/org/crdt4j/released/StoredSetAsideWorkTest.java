@@ -41,7 +41,9 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
             ReleasedVersion.V1_0_0,
             Instant.parse("2021-01-03T00:00:00Z"),
             ReleasedVersion.V1_1_0,
-            Instant.parse("2021-01-04T00:00:00Z"));
+            Instant.parse("2021-01-04T00:00:00Z"),
+            ReleasedVersion.V1_2_0,
+            Instant.parse("2021-01-05T00:00:00Z"));
 
     @Test
     void refusedWork_isReadable_andIsNotSentToAServerWithoutTheRule() throws Exception {
