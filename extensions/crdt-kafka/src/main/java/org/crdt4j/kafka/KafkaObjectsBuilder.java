@@ -266,11 +266,6 @@ public final class KafkaObjectsBuilder {
         return new Compactor.Rules(statesAfter, statesEvery, ofBrokers.orElse(retention), ofBrokers.isEmpty());
     }
 
-    /* the one to try first */
-    String groupProtocol() {
-        return String.valueOf(properties.getOrDefault("group.protocol", "consumer"));
-    }
-
     Codec codec() {
         return HostSettings.codecOf(replica(name));
     }
