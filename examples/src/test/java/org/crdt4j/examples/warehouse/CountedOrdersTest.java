@@ -11,9 +11,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -36,7 +38,10 @@ import org.crdt4j.testing.Jvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two processes count the recorded orders from a topic with transactions and deleted first records, while they are killed in turns. */
+/**
+ * Two processes count the recorded orders from a topic with transactions and deleted first records, while they are killed in turns.
+ * After the second kill, the other process is shut down at a random moment, while the partitions change their owner.
+ */
 @Tag("long")
 final class CountedOrdersTest {
 
@@ -46,11 +51,11 @@ final class CountedOrdersTest {
 
     private final Map<String, Process> processes = new HashMap<>();
 
-    /** Counts until it is killed, or its parent ends. The arguments are the address of the broker and the name of the instance. */
+    /** Counts until it is killed, gets any input, or its parent ends. The arguments are the address of the broker and the name of the instance. */
     public static final class Instance {
         private Instance() {}
 
-        public static void main(String[] arguments) {
+        public static void main(String[] arguments) throws IOException {
             Properties kafka = new Properties();
             kafka.putAll(Map.of(
                     "bootstrap.servers",
@@ -67,7 +72,7 @@ final class CountedOrdersTest {
             try (KafkaObjects objects = open(kafka, arguments[1]);
                     TopicReader<OpCounterMap<String>, OpCounterMap.Add<String>> reader =
                             TopicReader.open(kafka, TOPIC, stock(objects))) {
-                while (parent.isAlive()) {
+                while (parent.isAlive() && System.in.available() == 0) {
                     reader.poll(Duration.ofSeconds(1), record -> {
                         long units = Long.parseLong(new String(record.value(), UTF_8));
                         return units == 0 ? null : counts -> counts.increment(new String(record.key(), UTF_8), units);
@@ -101,6 +106,14 @@ final class CountedOrdersTest {
     private void kill(String name) throws InterruptedException {
         assertTrue(processes.get(name).isAlive(), name + " has ended by itself");
         processes.remove(name).destroyForcibly().waitFor();
+    }
+
+    private void shutDown(String name) throws IOException, InterruptedException {
+        Process process = processes.get(name);
+        process.getOutputStream().write('\n');
+        process.getOutputStream().flush();
+        assertTrue(process.waitFor(5, TimeUnit.MINUTES), name + " does not end");
+        assertEquals(0, processes.remove(name).exitValue(), name + " has not closed in order");
     }
 
     private void awaitOwners(Admin admin) {
@@ -156,6 +169,9 @@ final class CountedOrdersTest {
     @Test
     void totals_equalTheTruth() throws Exception {
         List<Movement> orders = GroundTruth.WHOLE.movements();
+        long seed = Long.getLong("crdt4j.seed", 1);
+        System.out.println("The moment of the shutdown has the seed " + seed);
+        Random random = new Random(seed);
         try (LocalBroker broker = new LocalBroker();
                 Admin admin = Admin.create(broker.properties());
                 Producer<String, String> shop = new KafkaProducer<>(
@@ -178,7 +194,13 @@ final class CountedOrdersTest {
                 deleteBefore(admin, ends);
                 send(shop, orders.subList(sent + 10_000, sent + 20_000));
                 kill(victim);
-                awaitCounted(observer, send(shop, orders.subList(sent + 20_000, sent + 30_000)));
+                int moment = sent + 20_000 + random.nextInt(5_000);
+                send(shop, orders.subList(sent + 20_000, moment));
+                if (victim.equals("b")) {
+                    shutDown("a");
+                    start(broker, "a");
+                }
+                awaitCounted(observer, send(shop, orders.subList(moment, sent + 30_000)));
                 start(broker, victim);
                 sent += 30_000;
             }

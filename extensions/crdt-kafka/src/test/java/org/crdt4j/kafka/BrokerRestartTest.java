@@ -20,10 +20,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.crdt4j.op.OpGrowOnlyCounter;
+import org.crdt4j.op.OpPnCounter;
+import org.crdt4j.op.SourcePartition;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedOperations;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -52,7 +59,10 @@ final class BrokerRestartTest {
                 new LogLosesItsEnd(),
                 new StatesOutlastTheEnd(),
                 new NewLeaderIsNoTruncation(),
-                new AllGoOnWriting());
+                new AllGoOnWriting(),
+                new CloseGivesUp(),
+                new TopicReaderCloses(),
+                new CloseOutlastsTheOutage());
         SharedBroker.BROKER.stop();
         try {
             for (Scenario scenario : scenarios) {
@@ -103,6 +113,106 @@ final class BrokerRestartTest {
                 cluster.stop(x);
                 cluster.stop(y);
                 cluster.checkAgreement(a, b);
+            }
+        }
+    }
+
+    /** The broker returns as the leader of a new epoch while {@code close()} waits. */
+    private static final class CloseOutlastsTheOutage implements Scenario {
+
+        private final Cluster cluster = new Cluster();
+        private final Shutdown shutdown = new Shutdown("x", cluster.open("a", 100));
+
+        @Override
+        public void whileStopped() {
+            shutdown.write(500);
+            shutdown.begin();
+        }
+
+        @Override
+        public void afterwards() throws Exception {
+            cluster.checkStored(shutdown);
+        }
+    }
+
+    /** An interrupt ends the wait as the patience does, which {@link SilentBrokerTest} lets pass. */
+    private static final class CloseGivesUp implements Scenario {
+
+        private final Cluster cluster = new Cluster();
+        private final Shutdown shutdown = new Shutdown("x", cluster.open("a", 100));
+        private boolean reportsLoss;
+
+        @Override
+        public void whileStopped() throws Exception {
+            shutdown.write(10);
+            shutdown.begin().interrupt();
+            reportsLoss = shutdown.reportsLoss();
+        }
+
+        @Override
+        public void afterwards() {
+            assertTrue(reportsLoss, "close() has returned, but changes are lost");
+            assertEquals(Writer.OBJECTS, cluster.missingAfter(shutdown).get(0), "the first change that is lost");
+        }
+    }
+
+    /** The reader closes without a broker, and with progress that its group does not know yet. Its successor counts the other records. */
+    private static final class TopicReaderCloses implements Scenario {
+
+        private final String name = SharedBroker.name();
+        private final Replica replica = Replica.builder(name).open();
+        private final ReplicatedOperations<OpGrowOnlyCounter, OpPnCounter.Add, ?> sold =
+                replica.operations("sold", OpGrowOnlyCounter.type());
+        private final TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader;
+
+        TopicReaderCloses() throws Exception {
+            try (Admin admin = Admin.create(SharedBroker.properties());
+                    Clients clients = SharedBroker.clients();
+                    Producer<byte[], byte[]> till = clients.producer()) {
+                admin.createTopics(List.of(new NewTopic(name, 1, (short) 1)))
+                        .all()
+                        .get();
+                IntStream.range(0, 10)
+                        .forEach(any -> clients.write(till, new ProducerRecord<>(name, 0, null, new byte[1])));
+            }
+            reader = openReader();
+            countUpTo(reader, 4);
+        }
+
+        /* The first reader cannot leave the group, so its successor waits for the end of its session. */
+        private TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> openReader() {
+            Properties kafka = SharedBroker.properties();
+            kafka.putAll(Map.of(
+                    "group.id",
+                    name,
+                    "session.timeout.ms",
+                    "6000",
+                    "heartbeat.interval.ms",
+                    "500",
+                    "max.poll.records",
+                    "1"));
+            return TopicReader.open(kafka, name, sold);
+        }
+
+        private void countUpTo(TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> counting, long position) {
+            Await.equal(position, () -> {
+                counting.poll(Duration.ofMillis(100), record -> OpGrowOnlyCounter::increment);
+                return sold.position(new SourcePartition(name, 0));
+            });
+        }
+
+        @Override
+        public void whileStopped() {
+            reader.close();
+        }
+
+        @Override
+        public void afterwards() {
+            try (replica;
+                    var successor = openReader()) {
+                assertEquals(4L, (long) sold.read(OpGrowOnlyCounter::value));
+                countUpTo(successor, 10);
+                assertEquals(10L, (long) sold.read(OpGrowOnlyCounter::value));
             }
         }
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -52,6 +54,18 @@ final class Cluster {
 
     void stop(Writer writer) throws InterruptedException {
         confirmed.put(writer.name, writer.stop());
+    }
+
+    /** Checks that {@code close()} returns, and that a new instance then has all that the closed one had accepted. */
+    void checkStored(Shutdown shutdown) throws Exception {
+        assertFalse(shutdown.reportsLoss(), "close() has thrown");
+        assertEquals(List.of(), missingAfter(shutdown), "close() has returned, but changes are lost");
+    }
+
+    List<Integer> missingAfter(Shutdown shutdown) {
+        try (KafkaObjects fresh = open("fresh", Long.MAX_VALUE)) {
+            return shutdown.missingAt(fresh);
+        }
     }
 
     /** All instances agree, a new one too, and nothing confirmed is missing. */

@@ -2,13 +2,18 @@
 package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.SplittableRandom;
 import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Processes and the assignment of shards fail while others write. In the end all instances agree, a new one too, and nothing confirmed is missing. */
+/**
+ * Processes and the assignment of shards fail while others write or close. In the end all instances agree, a new one too, and nothing is missing
+ * that was confirmed, or accepted by an instance that has closed.
+ */
 @Tag("long")
 final class ScenariosTest {
 
@@ -69,6 +74,60 @@ final class ScenariosTest {
                 assertTrue(first.stats().displaced() > 0);
                 assertEquals(0, second.stats().displaced());
             }
+        }
+    }
+
+    /* The kill and the start both move the writing of states between the instances. */
+    @Test
+    void oneClosesAtARandomMoment_whileOneIsKilledAndRestarts() throws Exception {
+        for (long seed : Scale.seeds(3)) {
+            System.out.println("An instance closes with the seed " + seed);
+            SplittableRandom random = new SplittableRandom(seed);
+            Shutdown shutdown = new Shutdown("closing" + seed, cluster.open("a", 100));
+            KafkaObjects b = cluster.open("b", 100);
+            Writer y = new Writer("y" + seed, b);
+            y.awaitRounds(3);
+            int moment = random.nextInt(3);
+            for (int step = 0; step < 3; step++) {
+                if (step <= moment) {
+                    shutdown.write(1 + random.nextInt(300));
+                }
+                if (step == moment) {
+                    shutdown.begin();
+                }
+                if (step == 0) {
+                    b.kill();
+                    cluster.stop(y);
+                } else if (step == 1) {
+                    b = cluster.open("b", 100);
+                }
+            }
+            try (KafkaObjects restarted = b) {
+                cluster.checkStored(shutdown);
+                cluster.checkAgreement(restarted);
+            }
+        }
+    }
+
+    /* The first instance reads nothing more, so it learns of its successor only while it closes. */
+    @Test
+    void nameUsedTwice_whileTheFirstOneCloses_itsLossIsOnlyInTheLog() throws Exception {
+        String name = SharedBroker.name();
+        KafkaObjectsBuilder builder = SharedBroker.builder(name).instance("a").shards(1);
+        KafkaObjects first = builder.open();
+        Shutdown shutdown = new Shutdown("first", first);
+        try (Logged log = new Logged("under the name of this instance");
+                KafkaObjects second = builder.open()) {
+            synchronized (first.engine().shards.all().get(0).inbox) {
+                second.confirm(() -> second.counter("orders").increment()).join();
+                shutdown.write(10);
+                shutdown.begin();
+            }
+            assertFalse(shutdown.reportsLoss());
+            assertFalse(log.lines().isEmpty());
+        }
+        try (KafkaObjects fresh = builder.open()) {
+            assertEquals(Writer.OBJECTS, shutdown.missingAt(fresh).get(0), "the first change that is lost");
         }
     }
 }

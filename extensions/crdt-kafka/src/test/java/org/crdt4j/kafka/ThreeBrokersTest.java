@@ -2,6 +2,7 @@
 package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -100,7 +101,7 @@ final class ThreeBrokersTest {
         assertTrue(refusal.getMessage().contains(remedy), refusal.getMessage());
     }
 
-    /* The leader of a shard, and then two brokers, which leaves no majority. */
+    /* The leader of a shard, and then two brokers, which leaves no majority. An instance closes during each of these faults. */
     private void killWhileWriting(Cluster cluster, KafkaObjects a, KafkaObjects b) throws Exception {
         Writer x = new Writer("x", a);
         Writer y = new Writer("y", b);
@@ -111,14 +112,23 @@ final class ThreeBrokersTest {
                     partitions().stream().allMatch(partition -> partition.isr().size() == 3));
             int leader = partitions().get(round % partitions().size()).leader().id();
             int other = (leader + 1) % BrokerProcesses.COUNT;
+            Shutdown inFailover = new Shutdown("failover" + round, cluster.open("c", 100));
+            Shutdown inOutage = new Shutdown("outage" + round, cluster.open("d", 100));
             brokers.kill(leader);
+            inFailover.write(100);
+            inFailover.begin();
             x.awaitRounds(3);
             y.awaitRounds(3);
+            assertFalse(inFailover.reportsLoss());
             brokers.kill(other);
+            inOutage.write(100);
+            inOutage.begin();
             brokers.start(leader);
             brokers.start(other);
             x.awaitRounds(3);
             y.awaitRounds(3);
+            cluster.checkStored(inFailover);
+            cluster.checkStored(inOutage);
         }
         long written = a.stats().statesWritten() + b.stats().statesWritten();
         Await.until(() -> a.stats().statesWritten() + b.stats().statesWritten() > written);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Readers are exact in random {@link TopicHistory histories}.
  *
- * <p>Three readers share a simulated topic, with crashes, two owners of a partition, retention and lost messages. A replica is
+ * <p>Three readers share a simulated topic, with crashes, shutdowns, two owners of a partition, retention and lost messages. A replica is
  * compared with the exact totals after each step, which must fail for three planted faults.
  */
 @Tag("slow")
