@@ -15,15 +15,22 @@ import org.crdt4j.net.node.SimulatedCluster.Balancer;
 import org.crdt4j.replica.BrokenRules;
 import org.jspecify.annotations.Nullable;
 
-/** A random schedule for a cluster of 3 to 7 nodes: updates and faults, then a quiet phase in which all guarantees must hold. */
+/** A random schedule for a cluster of 3 to 7 nodes: updates, faults and orderly stops, then a quiet phase in which all guarantees must hold. */
 final class ClusterSchedule {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration OPERATORS_DELAY = Duration.ofMinutes(2);
     private static final int MAX_SKEW_MILLIS = 20_000;
     private static final int DAY_MILLIS = 86_400_000;
 
-    /** The result of a schedule. */
-    record Story(long traceHash, long updates, long frames, int retired, Map<Incident, Integer> incidents) {}
+    /** The result of a schedule, with the numbers of orderly stops that have handed everything over, and that have reported changes. */
+    record Story(
+            long traceHash,
+            long updates,
+            long frames,
+            int retired,
+            Map<Incident, Integer> incidents,
+            int handedOver,
+            int reported) {}
 
     private final SplittableRandom random;
     private final Faults faults;
@@ -41,6 +48,11 @@ final class ClusterSchedule {
             new ExactCountCheck(ledger));
     private final List<SimulatedSite> sites = new ArrayList<>();
     private final Map<Incident, Integer> incidents = new EnumMap<>(Incident.class);
+    private final OrderlyStopCheck stops;
+
+    /** Draws the orderly stops. Schedules with a broken rule have none, since the seeds that reveal such a rule are rare and known. */
+    private final @Nullable SplittableRandom operator;
+
     private final int[] ports;
     private final boolean knowsAll;
     private long identities = 1000;
@@ -53,6 +65,8 @@ final class ClusterSchedule {
         cluster = new SimulatedCluster<>(
                 random.nextLong(),
                 port -> new Participant.Real(sites.get(port - 1).open()));
+        stops = new OrderlyStopCheck(cluster, sites);
+        operator = broken == null ? new SplittableRandom(41 * seed + 13) : null;
         cluster.faults = faults;
         cluster.balancer = balancer(seed);
         cluster.isRoundRobin = isRoundRobin(seed);
@@ -91,7 +105,9 @@ final class ClusterSchedule {
                 schedule.ledger.size(),
                 schedule.cluster.frames,
                 schedule.retired,
-                schedule.incidents);
+                schedule.incidents,
+                schedule.stops.handedOver,
+                schedule.stops.reported);
     }
 
     /** Runs a schedule whose faults are derived from its seed. */
@@ -133,19 +149,31 @@ final class ClusterSchedule {
         } else if (random.nextDouble() < faults.rate()) {
             List<Incident> possible = faults.incidents().stream().sorted().toList();
             happen(possible.get(random.nextInt(possible.size())), site);
-        } else {
+        } else if (!site.node().isStopping) {
             site.act(random, sites);
             if (faults.incidents().contains(Incident.RESTORED_BACKUP) && random.nextInt(10) == 0) {
                 site.makeBackup();
             }
         }
         observe();
+        stopSometimes(site);
         cluster.run(Duration.ofMillis(random.nextInt(random.nextInt(10) == 0 ? 15_000 : 300)));
         observe();
     }
 
+    /* Half of the stops hit the site that has just written or met a fault. The schedule goes on while the node waits. */
+    private void stopSometimes(SimulatedSite last) {
+        if (operator != null && operator.nextInt(20) == 0) {
+            SimulatedSite site = operator.nextBoolean() ? last : sites.get(operator.nextInt(sites.size()));
+            if (site.isUp() && !site.node().isStopping) {
+                stops.stop(site, operator.nextBoolean());
+            }
+        }
+    }
+
     private void observe() {
         for (SimulatedSite site : sites) {
+            stops.observe(site);
             if (site.isUp()) {
                 site.noteDurable();
                 checkers.forEach(checker -> checker.observe(site));
@@ -196,6 +224,7 @@ final class ClusterSchedule {
     // --- the end
 
     private void settle() {
+        cluster.runUntil(() -> sites.stream().noneMatch(site -> site.isUp() && site.node().isStopping), TIMEOUT);
         cluster.heal();
         cluster.faults = Faults.none();
         sites.forEach(SimulatedSite::repair);

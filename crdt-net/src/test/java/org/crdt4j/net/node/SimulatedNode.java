@@ -72,6 +72,12 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
 
     boolean hasHandedOverIdentity;
 
+    /** Whether an orderly stop has begun, so that the application writes no more. */
+    boolean isStopping;
+
+    /** Runs when an orderly stop has counted the {@link #remaining} changes. */
+    Runnable beforeFarewell = () -> {};
+
     /** How many changes it has reported as not handed over. */
     long remaining;
 
@@ -118,20 +124,32 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
 
     /** Stops in order, with the steps of {@link GossipNode#leave} or {@link GossipNode#close}. */
     void stop(boolean forGood) {
+        isStopping = true;
         handOverChanges(0, forGood);
     }
 
     private void handOverChanges(int handovers, boolean forGood) {
         afterWait = () -> {
-            if (Successions.isHandoverDue(replica, handovers, forGood)) {
-                handOverIdentities(forGood);
-                handOverChanges(handovers + 1, forGood);
-            } else {
-                remaining = engine.departure().remaining(replica.events());
-                sayFarewell(forGood);
+            try {
+                if (up) {
+                    goOnStopping(handovers, forGood);
+                }
+            } catch (PowerFailure failure) {
+                crash();
             }
         };
         step(engine -> engine.departure().begin(replica.holdings(forGood), cluster.now));
+    }
+
+    private void goOnStopping(int handovers, boolean forGood) {
+        if (Successions.isHandoverDue(replica, handovers, forGood)) {
+            handOverIdentities(forGood);
+            handOverChanges(handovers + 1, forGood);
+        } else {
+            remaining = engine.departure().remaining(replica.events());
+            beforeFarewell.run();
+            sayFarewell(forGood);
+        }
     }
 
     private void handOverIdentities(boolean forGood) {

@@ -36,6 +36,7 @@ final class SoakTest {
     private final int[] ports = new int[SITES];
     private final SimulatedCluster<Participant.Real> cluster = new SimulatedCluster<>(
             SEED, port -> new Participant.Real(sites.get(port - 1).open()));
+    private final OrderlyStopCheck stops = new OrderlyStopCheck(cluster, sites);
     private long updates;
 
     @Test
@@ -76,7 +77,7 @@ final class SoakTest {
                 site.start(ports);
             } else if (second % 120 == 0) {
                 disturb(site);
-            } else {
+            } else if (!site.node().isStopping) {
                 update(site.replica());
                 updates++;
             }
@@ -85,11 +86,12 @@ final class SoakTest {
     }
 
     private void disturb(SimulatedSite site) {
-        switch (random.nextInt(5)) {
+        switch (random.nextInt(6)) {
             case 0 -> site.crash();
             case 1 -> site.node().slow = !site.node().slow;
             case 2 -> sites.forEach(each -> each.node().side = random.nextInt(2));
             case 3 -> cluster.attack(site.node(), HostileFrames.draw(random));
+            case 4 -> stops.stop(site, random.nextBoolean());
             default -> cluster.heal();
         }
     }

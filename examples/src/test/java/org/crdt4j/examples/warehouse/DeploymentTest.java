@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -74,6 +75,27 @@ final class DeploymentTest {
             old.process().toHandle().destroyForcibly();
             old.answers().lines().map(Integer::valueOf).forEach(answered::add);
             endRound(round, old);
+        }
+        assertAnsweredOrdersAreBooked();
+    }
+
+    /* The orders of the killed pod were not confirmed, so its answers promise nothing. */
+    @Test
+    void processThatGetsSigtermAfterAPeerWasKilled_losesNoOrder() throws Exception {
+        long seed = Long.getLong("crdt4j.seed", 1);
+        System.out.println("The moments of the kills have the seed " + seed);
+        Random random = new Random(seed);
+        for (int round = 0; round < PODS; round++) {
+            int share = startRound(round, 0).size();
+            Pod old = running.remove(0);
+            int beforeTheKill = round == 0 ? share : random.nextInt(share);
+            read(old, beforeTheKill);
+            running.remove(0).process().destroyForcibly().waitFor();
+            read(old, share - beforeTheKill);
+            old.process().toHandle().destroy();
+            assertEquals("unconfirmed 0", old.answers().readLine());
+            old.process().waitFor();
+            read(running.get(0), share(round, 2).size());
         }
         assertAnsweredOrdersAreBooked();
     }
