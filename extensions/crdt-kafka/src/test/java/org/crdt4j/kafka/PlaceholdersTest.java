@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigData;
 import org.apache.kafka.common.config.provider.ConfigProvider;
@@ -37,6 +38,7 @@ final class PlaceholdersTest {
     /* Kafka creates the providers, so they find the entries of a test by the path of a placeholder. */
     private static final Map<String, Map<String, String>> ENTRIES = new ConcurrentHashMap<>();
     private static final List<String> READS = new CopyOnWriteArrayList<>();
+    private static final Set<String> WRITTEN = ConcurrentHashMap.newKeySet();
 
     private final String name = SharedBroker.name();
     private final Properties kafka = SharedBroker.properties();
@@ -62,6 +64,21 @@ final class PlaceholdersTest {
         public void close() {}
     }
 
+    /** Notes the topics that are written. A consumer would refuse it. */
+    public static final class Noting implements ProducerInterceptor<Object, Object> {
+        @Override
+        public ProducerRecord<Object, Object> onSend(ProducerRecord<Object, Object> record) {
+            WRITTEN.add(record.topic());
+            return record;
+        }
+
+        @Override
+        public void configure(Map<String, ?> settings) {}
+
+        @Override
+        public void close() {}
+    }
+
     PlaceholdersTest() {
         kafka.put("config.providers", "vault,file");
         kafka.put("config.providers.vault.class", Vault.class.getName());
@@ -77,7 +94,7 @@ final class PlaceholdersTest {
         return READS.stream().filter((name + ":" + setting)::equals).count();
     }
 
-    /* Returns the settings, which the library reads itself. */
+    /* Provides all settings that shards read themselves, and returns their names. */
     private Set<String> provideAll() {
         Map<String, String> values = Map.of(
                 "request.timeout.ms", "60000",
@@ -87,8 +104,7 @@ final class PlaceholdersTest {
                 "client.id", name,
                 "group.protocol", "classic",
                 "metric.reporters", JmxReporter.class.getName(),
-                "interceptor.classes",
-                        SharedClusterTest.Sending.class.getName() + "," + SharedClusterTest.Copying.class.getName());
+                "interceptor.classes", Noting.class.getName());
         values.forEach(this::provide);
         return values.keySet();
     }
@@ -103,6 +119,7 @@ final class PlaceholdersTest {
                             .forEach(article ->
                                     shop.counter("article " + article).increment()))
                     .join();
+            assertTrue(WRITTEN.contains(name + ".changes"));
             assertEquals(3, shop.stats().openShards());
             assertEquals(3_000_000, shop.engine().clients.fetchBytes());
             assertEquals("classic", shop.engine().clients.groupProtocol);
