@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
+import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,11 +19,14 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.op.OpAddWinsSet;
+import org.crdt4j.op.OpCounterMap;
 import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.OpRemoveWinsSet;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.op.OpText;
+import org.crdt4j.replica.InMemoryStorage;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.Test;
 
@@ -123,6 +127,66 @@ final class QueueConsumerTest {
         assertEquals(
                 1_001,
                 start(OpAddWinsSet.<Integer>type(), new Connection()).object().size());
+    }
+
+    @Test
+    void counterMap_growsWithEachStart_andANewObjectForEachPeriodBoundsIt() {
+        for (int keys : List.of(20, 300)) {
+            Map<Integer, Long> points = IntStream.range(0, keys).boxed().collect(toMap(key -> key, key -> 1L));
+            List<Integer> sizes = new ArrayList<>();
+            for (int period = 0; period < 3; period++) {
+                table.clear();
+                sent.clear();
+                Connection connection = new Connection();
+                for (int start = 1; start <= 7; start++) {
+                    var consumer = start(OpCounterMap.<Integer>type(), connection);
+                    mayCrash = false;
+                    consumer.change(map -> map.incrementAll(points));
+                    consumer.repairAndSave();
+                    assertEquals(start, consumer.object().get(0));
+                    sizes.add(table.get(0).length);
+                }
+            }
+            assertTrue(sizes.get(6) - sizes.get(0) > 6 * keys, sizes::toString);
+            assertEquals(sizes.get(6), sizes.get(20), sizes.get(6) / 10.0);
+        }
+    }
+
+    @Test
+    void counterMapInAReplicaWithAStorage_keepsOneIdThroughItsStarts() {
+        InMemoryStorage storage = new InMemoryStorage();
+        for (int start = 1; start <= 5; start++) {
+            try (Replica replica = Replica.builder("eu").storage(storage).open()) {
+                var points = replica.operations("points", OpCounterMap.<String>type());
+                points.update(map -> map.increment("ann", 1));
+                long counted = points.read(map -> map.get("ann"));
+                assertEquals(start, counted);
+                assertEquals(1, replica.version().size());
+            }
+        }
+    }
+
+    @Test
+    void rowsOfAnEndedConsumer_keepTombstonesUntilTheyAreDeleted() {
+        var type = OpLastWriterWinsMap.<Integer, Integer>type();
+        var ended = start(type, new Connection());
+        var running = start(type, new Connection());
+        mayCrash = false;
+        ended.change(map -> map.put(-1, 1));
+        for (int key : IntStream.range(0, 200).toArray()) {
+            running.change(map -> map.put(key, 1));
+            running.change(map -> map.remove(key));
+        }
+        maintain(running);
+        maintain(running);
+        int withTombstones = table.get(1).length;
+
+        table.remove(0);
+        appended.removeIf(row -> row.getKey() == 0);
+        maintain(running);
+
+        assertTrue(table.get(1).length < withTombstones / 4, table.get(1).length + " of " + withTombstones);
+        assertEquals(Map.of(-1, 1), running.object().value());
     }
 
     @Test
