@@ -93,6 +93,14 @@ final class LateEventsTest {
         subscription.close();
     }
 
+    static Stock deliverAgain(Replica replica, Lateness lateness, Duration keep, Instant deliveredAt) {
+        // snippet: events-dead-letter
+        Stock forOldEvents = Stock.of(replica, "stock", new Lateness(keep, lateness.ahead()), keep);
+        forOldEvents.deliver("tea", "d-1", 1000, deliveredAt); // the time that the event carries
+        // end
+        return forOldEvents;
+    }
+
     @Test
     void deadLetter_countsAtItsOwnTime() {
         Stock stock = Stock.of(replica, "stock", lateness, ofDays(45));
@@ -101,11 +109,7 @@ final class LateEventsTest {
         assertEquals(Arrival.TOO_LATE, stock.deliver("tea", "d-1", 1000, deliveredAt));
         stock.order("tea", "o-1", 50, now.minus(ofMinutes(55)));
         for (int run = 0; run < 2; run++) {
-            // snippet: events-dead-letter
-            Duration keep = ofDays(45);
-            Stock forOldEvents = Stock.of(replica, "stock", Lateness.of(keep), keep);
-            forOldEvents.deliver("tea", "d-1", 1000, deliveredAt); // the time that the event carries
-            // end
+            deliverAgain(replica, lateness, ofDays(45), deliveredAt);
             now = now.plus(ofHours(2));
             stock.upkeep(now, outbox);
             assertEquals(List.of(), keys);
@@ -147,7 +151,7 @@ final class LateEventsTest {
                 node.completeAsOf(List.of("eu", "us"), ofMinutes(2));
                 // snippet: events-timeout
                 Instant complete = node.completeAsOf(List.of("eu", "us"), ofSeconds(10)); // from a timer
-                payments.rejectOverdue(ofHours(2), complete); // rejects after 2 hours and 61 minutes
+                payments.rejectOverdue(ofHours(2), complete); // rejects after 2 hours plus the lateness
                 payments.withRefunds(outbox).upkeep(outbox);
                 // end
             };
@@ -163,9 +167,11 @@ final class LateEventsTest {
         assertEquals(List.of("payments/paid/confirmed", "payments/slow/rejected", "payments/slow/refund/bank"), keys);
     }
 
-    static void refundChargesWithoutOrder(Cases<Integer> payments, Instant complete, Instant now) {
+    static void refundChargesWithoutOrder(Cases<Integer> payments, Lateness lateness, Instant complete, Instant now) {
         // snippet: events-no-order
-        Duration age = Duration.between(complete, now).plusHours(2); // well over the lateness
+        Duration backdating = ofDays(2); // the most by which your bank dates a charge before its order
+        Duration wait = backdating.plus(lateness.late()).plus(lateness.ahead());
+        Duration age = Duration.between(complete, now).plus(wait).plusHours(1); // with an hour to spare
         for (Cases.Answer answer : payments.answersWithoutCase(age)) {
             if (answer.isConfirmation() && answer.service().equals("bank")) {
                 payments.reject(answer.id(), "no order", now); // first, or open would confirm the case
@@ -186,8 +192,8 @@ final class LateEventsTest {
         here.upkeep(outbox);
         List.of("lost", "paid").forEach(id -> here.confirm(id, "bank", start));
         there.open("paid", 990, Set.of("bank"), start);
-        now = start.plus(ofHours(9));
-        refundChargesWithoutOrder(here, start, now); // the other node is away
+        now = start.plus(ofDays(9));
+        refundChargesWithoutOrder(here, lateness, start, now); // the other node is away
         here.upkeep(outbox);
         assertEquals(List.of(), keys);
         for (int round = 0; round < 3; round++) {
@@ -195,7 +201,7 @@ final class LateEventsTest {
             replica.deltasSince(us.version()).forEach(us::receive);
             for (Cases<Integer> payments : List.of(here, there)) {
                 now = now.plusSeconds(1);
-                refundChargesWithoutOrder(payments, now, now);
+                refundChargesWithoutOrder(payments, lateness, now, now);
                 payments.upkeep(outbox);
             }
         }
@@ -251,7 +257,7 @@ final class LateEventsTest {
             long left = stock.available("tea"); // 1
 
             Instant complete = node.completeAsOf(List.of("eu", "us"), ofSeconds(10)); // from a timer
-            stock.upkeep(complete, outbox); // after 61 minutes: stock/tea/o-2/oversold and stock/tea/o-1/served
+            stock.upkeep(complete, outbox); // after the lateness: stock/tea/o-2/oversold and stock/tea/o-1/served
             // end
             assertTrue(answer.isServed());
             assertEquals(1, left);

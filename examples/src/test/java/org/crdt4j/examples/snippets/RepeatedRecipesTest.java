@@ -111,7 +111,7 @@ final class RepeatedRecipesTest {
         @Override
         public void timer(Instant now) {
             cases.rejectOverdue(ofHours(2), now);
-            LateEventsTest.refundChargesWithoutOrder(cases, now, now);
+            LateEventsTest.refundChargesWithoutOrder(cases, LATENESS, now, now);
             cases.upkeep((key, payment) -> sent.add(key));
         }
 
@@ -152,7 +152,7 @@ final class RepeatedRecipesTest {
                 .event(MINUTE, "chargeback", (at, time) -> at.cases.reject("b", "chargeback", time))
                 .event(MINUTE, "approval alone", (at, time) -> at.cases.confirm("c", "fraud", time))
                 .pass(ofHours(1))
-                .pass(ofHours(2))
+                .pass(ofDays(3))
                 .event(MINUTE, "order after the refund", (at, time) -> at.open("a", time))
                 .pass(KEEP)
                 .pass(ofDays(1))
