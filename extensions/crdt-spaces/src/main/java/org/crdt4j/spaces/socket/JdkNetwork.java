@@ -12,7 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.crdt4j.platform.Delays;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +26,10 @@ final class JdkNetwork implements ClientNetwork {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
     private static final int CLOSE_SECONDS = 5;
 
+    /* The first write to a closed socket succeeds, and a proxy may pass one more on before it notices the end itself. */
+    private static final int PROBES = 3;
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(2_500);
+
     /* An HTTP client has threads and cannot be closed, so all share one. */
     private static final class Shared {
         static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -29,14 +37,20 @@ final class JdkNetwork implements ClientNetwork {
 
     private final URI server;
     private final @Nullable HttpClient http;
+    private final BiConsumer<Duration, Runnable> timer;
 
     JdkNetwork(URI server, @Nullable HttpClient http) {
+        this(server, http, Delays::runAfter);
+    }
+
+    JdkNetwork(URI server, @Nullable HttpClient http, BiConsumer<Duration, Runnable> timer) {
         boolean isWebSocket = "ws".equalsIgnoreCase(server.getScheme()) || "wss".equalsIgnoreCase(server.getScheme());
         if (!isWebSocket || server.getHost() == null || server.getFragment() != null) {
             throw new IllegalArgumentException("the address of a server looks like wss://example.com/spaces");
         }
         this.server = server;
         this.http = http;
+        this.timer = timer;
     }
 
     @Override
@@ -46,10 +60,12 @@ final class JdkNetwork implements ClientNetwork {
         if (!token.isEmpty() && token.chars().allMatch(each -> each > ' ' && each <= '~')) {
             builder.header("Authorization", "Bearer " + token);
         }
-        Incoming incoming = new Incoming(session);
+        Incoming incoming = new Incoming(session, new Probes(timer));
         return builder.buildAsync(server, incoming).handle((socket, failure) -> {
             if (failure == null) {
-                return new Outgoing(socket, incoming);
+                Outgoing outgoing = new Outgoing(socket, incoming);
+                incoming.probes.start(outgoing::probe);
+                return outgoing;
             } else if (failure.getCause() instanceof WebSocketHandshakeException refused) {
                 throw new CompletionException(
                         new HandshakeRefusedException(refused.getResponse().statusCode(), refused));
@@ -58,8 +74,48 @@ final class JdkNetwork implements ClientNetwork {
         });
     }
 
+    /**
+     * Finds an end of the connection that the JDK does not report. If the stream ends while a listener is being called, the JDK stops reading
+     * and tells nobody, but writes still fail. So a few writes follow the last frame of the server. They expect no answer, and so cannot end a
+     * connection that is only slow.
+     */
+    private static final class Probes {
+
+        private final BiConsumer<Duration, Runnable> timer;
+        private final CompletableFuture<Runnable> write = new CompletableFuture<>();
+
+        /* The timer has a task while this is above zero. */
+        private final AtomicInteger left = new AtomicInteger();
+
+        Probes(BiConsumer<Duration, Runnable> timer) {
+            this.timer = timer;
+        }
+
+        /* The first frames can arrive before the connection can write. */
+        void start(Runnable probe) {
+            write.complete(probe);
+        }
+
+        void frameArrived() {
+            if (left.getAndSet(PROBES) == 0) {
+                var unused = write.thenAccept(this::schedule);
+            }
+        }
+
+        private void schedule(Runnable probe) {
+            timer.accept(PROBE_INTERVAL, () -> {
+                boolean hasMore = left.decrementAndGet() > 0;
+                probe.run();
+                if (hasMore) {
+                    schedule(probe);
+                }
+            });
+        }
+    }
+
     private static final class Incoming implements WebSocket.Listener {
 
+        final Probes probes;
         private final SocketSession session;
 
         /* It owns the other fields, and makes all calls of the session. */
@@ -67,12 +123,21 @@ final class JdkNetwork implements ClientNetwork {
         private ByteArrayOutputStream parts = new ByteArrayOutputStream();
         private boolean isOver;
 
-        Incoming(SocketSession session) {
+        Incoming(SocketSession session, Probes probes) {
             this.session = session;
+            this.probes = probes;
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onPing(WebSocket socket, ByteBuffer data) {
+            probes.frameArrived();
+            socket.request(1);
+            return null;
         }
 
         @Override
         public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
+            probes.frameArrived();
             byte[] part = new byte[data.remaining()];
             data.get(part);
             queue.execute(() -> take(socket, part, last));
@@ -133,17 +198,21 @@ final class JdkNetwork implements ClientNetwork {
         @Override
         public void send(byte[] message) {
             queued.addAndGet(message.length);
-            queue.execute(() -> write(message));
+            queue.execute(() -> write(message.length, () -> socket.sendBinary(ByteBuffer.wrap(message), true)));
         }
 
-        private void write(byte[] message) {
-            last = last.thenCompose(sent -> socket.sendBinary(ByteBuffer.wrap(message), true))
-                    .whenComplete((sent, failure) -> {
-                        queued.addAndGet(-message.length);
-                        if (failure != null) {
-                            var unused = CompletableFuture.runAsync(() -> incoming.end(socket));
-                        }
-                    });
+        /* RFC 6455 allows a pong without a ping (5.5.3), and a server does not answer it. */
+        void probe() {
+            queue.execute(() -> write(0, () -> socket.sendPong(ByteBuffer.allocate(0))));
+        }
+
+        private void write(int bytes, Supplier<CompletableFuture<WebSocket>> frame) {
+            last = last.thenCompose(sent -> frame.get()).whenComplete((sent, failure) -> {
+                queued.addAndGet(-bytes);
+                if (failure != null) {
+                    var unused = CompletableFuture.runAsync(() -> incoming.end(socket));
+                }
+            });
         }
 
         @Override
