@@ -17,9 +17,17 @@ public final class LostChangesException extends RuntimeException {
     /** Why changes were dropped. */
     public enum Reason {
         /**
-         * The process could not go on under its identity: it did not reach the store for longer than its {@linkplain SpacesBuilder#lease
-         * lease}, or it read the space from a standby that lagged. A restore that has lost a deletion of the space is reported in this way too.
-         * So is a restore after which a client has to return to the server's state. That client sets its own changes aside.
+         * The process could not go on with its copy of the space. That has one of these causes:
+         *
+         * <ul>
+         *   <li>The process did not reach the store for longer than its {@linkplain SpacesBuilder#lease lease}.
+         *   <li>The process read the space from a standby that lagged.
+         *   <li>A server was storing the upload of a device when the database failed over, and another server may have refused that upload
+         *       meanwhile. The other changes of the space may build on the upload, so they are dropped with it. That includes the confirmed
+         *       changes which the new primary lacks.
+         *   <li>A restore has lost a deletion of the space.
+         *   <li>After a restore, a client has to return to the server's state. That client sets its own changes aside.
+         * </ul>
          */
         FENCED,
 
@@ -48,12 +56,7 @@ public final class LostChangesException extends RuntimeException {
     private final boolean followsRestore;
 
     LostChangesException(String space, Reason reason, ReplicaObjects copy) {
-        this(
-                "unconfirmed changes of space '" + space + "' were dropped: " + describe(reason),
-                space,
-                reason,
-                copy,
-                false);
+        this(dropped(space, describe(reason)), space, reason, copy, false);
     }
 
     private LostChangesException(
@@ -78,6 +81,20 @@ public final class LostChangesException extends RuntimeException {
                 "confirmed changes of space '" + space + "' were lost in a failover or a restore of the database."
                         + " This process cannot store them again, so they were dropped, together with any unconfirmed ones";
         return new LostChangesException(message, space, reason, copy, false);
+    }
+
+    /** Reports changes that were dropped together with an upload which another server may have refused. */
+    static LostChangesException afterRefusal(String space, boolean includesConfirmed, ReplicaObjects copy) {
+        String cause = "this server was storing the upload of a device during a failover or a restore of the database,"
+                + " and another server may have refused that upload meanwhile";
+        String message = includesConfirmed
+                ? ofConfirmed(space, Reason.FENCED, copy).getMessage() + ": " + cause
+                : dropped(space, cause);
+        return new LostChangesException(message, space, Reason.FENCED, copy, false);
+    }
+
+    private static String dropped(String space, String cause) {
+        return "unconfirmed changes of space '" + space + "' were dropped: " + cause;
     }
 
     boolean followsRestore() {

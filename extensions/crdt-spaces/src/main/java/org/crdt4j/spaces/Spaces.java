@@ -165,6 +165,10 @@ public final class Spaces implements AutoCloseable {
      * SpacesBuilder#onLost}. Handles throw from then on. A further call only waits for the first one, unless it comes from a
      * listener or from {@code onLost}.
      *
+     * <p>End your requests first. A change that begins during this call can be lost if the database fails over at the same time, and this
+     * method then throws. Listeners that are still running can change spaces, but they cannot {@linkplain Space#initialize initialize} a new
+     * object.
+     *
      * @throws org.crdt4j.spaces.store.StoreException if the store does not confirm the changes within the {@linkplain SpacesBuilder#patience
      *     patience}; {@link SpacesBuilder#onLost} has then got them
      * @throws LostChangesException if the last changes of a space were dropped for another reason; those of the others are stored

@@ -31,4 +31,7 @@ public interface Wiring {
 
     /** Creates the exception that reports confirmed changes which a restore has lost. */
     LostChangesException lossOfConfirmed(String space, LostChangesException.Reason reason, ReplicaObjects copy);
+
+    /** Creates the exception that reports changes which were dropped with an upload that another server may have refused. */
+    LostChangesException lossAfterRefusal(String space, boolean includesConfirmed, ReplicaObjects copy);
 }
