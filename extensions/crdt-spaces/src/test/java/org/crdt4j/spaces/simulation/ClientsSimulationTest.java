@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * Clients, servers and their stores on virtual time, against a {@link Model}. {@link Seeds} selects stories, and one that fails leaves its trace in {@code target/simulation}. The seed
  * decides what happens when; keys and identities are drawn by the product, so a rare failure may need some runs.
  *
- * <p>Two servers and three clients meet lost frames, killed processes, changed rights, deletions and restores. Nothing confirmed may
+ * <p>Two servers and three clients meet lost frames, killed and closed processes, changed rights, deletions and restores. Nothing confirmed may
  * be lost, and no frame may exceed the rights of its user. A seed also draws an upload rule, {@code initialize}, {@code timeToLive}
  * and {@code forgetAfter}.
  */
@@ -74,6 +74,7 @@ final class ClientsSimulationTest {
         if (!seeds.areChosen()) {
             assertTrue(counts.get("promises kept") > 10 * stories, "the model has excused nearly all");
             assertTrue(counts.get("frames with words") > 10 * stories, "the guard cannot read the frames");
+            assertTrue(counts.getOrDefault("shutdowns with unconfirmed changes", 0) > 0, "no shutdown has work to do");
         }
     }
 }

@@ -56,6 +56,7 @@ final class Disk {
             }
         }
         users.forEach(user -> user.listeners.forEach(store::listen));
+        users.forEach(user -> user.hasLostALease = true);
     }
 
     /** Returns the store for spaces with threads of their own. A restore would lose what they write. */
@@ -86,6 +87,10 @@ final class Disk {
 
         boolean losesAnswers;
 
+        /** Whether a lease of the process has expired, or a restore has ended it. */
+        boolean hasLostALease;
+
+        private MemoryStore giverOfLastLease;
         private boolean isCutBeforeChanges;
         private boolean isCutAfterChanges;
 
@@ -136,6 +141,7 @@ final class Disk {
                 return result;
             }
             MemoryStore giver = store;
+            giverOfLastLease = giver;
             leases.add(lease);
             return proxy(Store.Lease.class, (proxy, method, arguments) -> {
                 if (method.getName().equals("identity")) {
@@ -191,7 +197,12 @@ final class Disk {
 
         /** Frees the identities of the process, as the end of its lease does. */
         void expire() {
+            hasLostALease = true;
             leases.forEach(Store.Lease::release);
+        }
+
+        boolean hasLeaseOfAFormerPrimary() {
+            return giverOfLastLease != null && giverOfLastLease != store;
         }
 
         void kill() {

@@ -24,9 +24,17 @@ final class Draw {
     /** The steps that a {@link Failover} precedes. {@code -Dcrdt4j.without=FAILOVER} leaves them out. */
     final List<Integer> failoverSteps;
 
+    /** Whether processes are closed during mishaps and failovers. {@code -Dcrdt4j.without=SHUTDOWN} leaves that out. */
+    final boolean hasShutdowns;
+
     private final Set<Feature> features = EnumSet.of(Feature.UPKEEP);
 
     Draw(long seed) {
+        this(seed, true);
+    }
+
+    /** Shutdowns have generators of their own, so a story is otherwise the same without them. */
+    Draw(long seed, boolean mayHaveShutdowns) {
         this.seed = seed;
         SplittableRandom random = random("features");
         List<String> without = List.of(System.getProperty("crdt4j.without", "").split(","));
@@ -39,6 +47,7 @@ final class Draw {
         SplittableRandom failovers = random("failovers");
         int count = failovers.nextInt(100) < 40 && !without.contains("FAILOVER") ? 1 + failovers.nextInt(3) : 0;
         failoverSteps = failovers.ints(count, 0, OutcomeStory.STEPS).boxed().toList();
+        hasShutdowns = mayHaveShutdowns && random("shutdowns").nextInt(100) < 60 && !without.contains("SHUTDOWN");
         String names = System.getProperty("crdt4j.places", ".*");
         List<List<Place<?>>> groups = Places.groups().stream()
                 .map(group -> group.stream()
@@ -97,6 +106,7 @@ final class Draw {
 
     @Override
     public String toString() {
-        return "seed " + seed + " has " + features + ", failovers at " + failoverSteps + " and the places " + places;
+        return "seed " + seed + " has " + features + (hasShutdowns ? ", shutdowns" : "") + ", failovers at "
+                + failoverSteps + " and the places " + places;
     }
 }

@@ -81,6 +81,14 @@ final class Faults {
         server.start();
     }
 
+    void shutDown(World.Server server, boolean closesEndpoint) {
+        Shutdown.begin(world, server, closesEndpoint).finish();
+    }
+
+    void shutDown(World.Device device) {
+        Shutdown.begin(world, device).finish();
+    }
+
     void cutStore(Run run, long millis) {
         run.line.isCut = true;
         world.agenda.after(millis, () -> run.line.isCut = false);

@@ -9,6 +9,8 @@ final class Finding extends AssertionError {
     enum Kind {
         /** An edit that no user has replaced is neither at the server nor in readable work. */
         LOST,
+        /** A process that was closed has lost changes that a running one would have stored, or has not reported a loss. */
+        LOST_AT_CLOSE,
         /** An edit is there more than once, or an amount is one that no edits add up to. */
         TWICE,
         /** One part of a transaction is at the server, and another is set aside. */

@@ -46,10 +46,12 @@ final class OutcomeStory implements AutoCloseable {
         office = new Office(draw, ledger);
         world = new World(draw.seed, counts, office);
         faults = new Faults(world);
-        office.repricing = () -> world.servers.forEach(server -> server.run
-                .space(SPACE)
-                .document(DocumentPlaces.RATE)
-                .update(it -> it.at("price").assign(world.model.moment())));
+        office.repricing = () -> world.servers.stream()
+                .filter(server -> !server.run.isClosing)
+                .forEach(server -> server.run
+                        .space(SPACE)
+                        .document(DocumentPlaces.RATE)
+                        .update(it -> it.at("price").assign(world.model.moment())));
         users = new Author(draw.places, draw.sorts(), ledger);
         List<Place<?>> open = draw.places.stream()
                 .filter(place -> !place.is(Place.Trait.PROTECTED))
@@ -83,10 +85,10 @@ final class OutcomeStory implements AutoCloseable {
             }
             if (isTaken.test(step)) {
                 if (draw.failoverSteps.contains(step)) {
-                    failOver(draw.random("failover " + step));
+                    failOver(draw.random("failover " + step), draw.random("shutdown in failover " + step));
                 }
                 try {
-                    take(random);
+                    take(random, draw.random("shutdown " + step));
                 } catch (StoreException outage) {
                     world.count("uses in an outage");
                 }
@@ -146,7 +148,7 @@ final class OutcomeStory implements AutoCloseable {
         }
     }
 
-    private void take(SplittableRandom random) {
+    private void take(SplittableRandom random, SplittableRandom shutdowns) {
         World.Device device = world.devices.get(random.nextBoolean() ? 0 : random.nextInt(world.devices.size()));
         World.Server server = world.servers.get(random.nextInt(world.servers.size()));
         int choice = random.nextInt(20);
@@ -163,10 +165,40 @@ final class OutcomeStory implements AutoCloseable {
             note(mishap + " " + device.name + " " + server.name);
             world.count(mishap.name());
             suffer(mishap, device, server, random);
+            if (draw.hasShutdowns && shutdowns.nextInt(4) == 0) {
+                shutDown(device, server, shutdowns);
+            }
         }
     }
 
-    private void failOver(SplittableRandom random) {
+    /* The mishap is still under way, and the device may have sent a last change. */
+    private void shutDown(World.Device device, World.Server server, SplittableRandom random) {
+        try {
+            if (random.nextBoolean()) {
+                change(device, random.split());
+            }
+            pass(random.nextBoolean() ? 0 : random.nextInt(300));
+            if (random.nextBoolean() && !office.lacksDefaults()) {
+                change(server, random.split());
+            }
+        } catch (StoreException outage) {
+            world.count("uses in an outage");
+        }
+        if (random.nextInt(3) > 0) {
+            note("  " + server.name + " is closed");
+            faults.shutDown(server, random.nextBoolean());
+        } else {
+            shutDown(device);
+        }
+    }
+
+    private void shutDown(World.Device device) {
+        note("  " + device.name + " is closed");
+        faults.shutDown(device);
+        open(device);
+    }
+
+    private void failOver(SplittableRandom random, SplittableRandom shutdowns) {
         Failover.Writers writers = new Failover.Writers() {
             @Override
             public Change at(World.Device device) {
@@ -179,11 +211,20 @@ final class OutcomeStory implements AutoCloseable {
             }
 
             @Override
+            public void shutDown(World.Device device) {
+                OutcomeStory.this.shutDown(device);
+            }
+
+            @Override
             public void note(String step) {
                 OutcomeStory.this.note(step);
             }
         };
-        new Failover(world, office, writers, random).happen();
+        Failover failover = new Failover(world, office, writers, random);
+        if (draw.hasShutdowns) {
+            failover.planShutdown(shutdowns);
+        }
+        failover.happen();
     }
 
     private Change change(World.Server server, SplittableRandom random) {

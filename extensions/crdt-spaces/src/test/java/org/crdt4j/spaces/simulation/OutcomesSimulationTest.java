@@ -84,23 +84,30 @@ final class OutcomesSimulationTest {
             assertTrue(counts.get("stored changes") > 20 * seeds.count(), "nearly nothing is stored");
             assertTrue(counts.get("pieces of work") > seeds.count(), "nearly nothing is set aside");
             assertTrue(counts.containsKey("changes kept in a failover"), "no change waits in a failover");
+            assertTrue(counts.getOrDefault("shutdowns in a failover", 0) > 0, "nothing is closed in a failover");
         }
     }
 
     /** In this story, refused uploads of a state repeat a whole tree, and a rule later refuses earlier edits of that tree. */
     @Test
     void refusedWorkLacksTheTreeThatAnUploadHasRepeated() {
-        assertEquals(Optional.empty(), tell(768, step -> true).map(Failure::cause));
+        assertEquals(Optional.empty(), tell(new Draw(768, false), step -> true).map(Failure::cause));
     }
 
     /** In this story, the first upload after a sign-in is a state that has refused initial content and a valid change of its object. */
     @Test
     void aChangeInAStateIsRefusedWithItsInitialContent() {
-        assertEquals(Optional.empty(), tell(415_087_236, step -> true).map(Failure::cause));
+        assertEquals(
+                Optional.empty(),
+                tell(new Draw(415_087_236, false), step -> true).map(Failure::cause));
     }
 
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
-        try (OutcomeStory story = new OutcomeStory(new Draw(seed), counts)) {
+        return tell(new Draw(seed), isTaken);
+    }
+
+    private Optional<Failure> tell(Draw draw, IntPredicate isTaken) {
+        try (OutcomeStory story = new OutcomeStory(draw, counts)) {
             try {
                 assertTimeoutPreemptively(HANGING, () -> story.tell(isTaken));
                 return Optional.empty();

@@ -2,14 +2,17 @@
 package org.crdt4j.spaces.simulation;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
+import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.Stepped;
 import org.crdt4j.spaces.store.StoreException;
 
-/** One process, a server or a client, from its start until it is killed. */
+/** One process, a server or a client, from its start until it is killed or closed. */
 final class Run {
 
     final String name;
@@ -19,6 +22,12 @@ final class Run {
     private Stepped stepped;
     private boolean isCommitDue;
     boolean isAlive = true;
+    boolean isClosing;
+
+    /** Whether closing has ended. The process then only makes its last calls of the application. */
+    boolean isClosed;
+
+    final List<LostChangesException> losses = new ArrayList<>();
 
     Run(String name, Agenda agenda, Disk disk) {
         this.name = name;
@@ -31,7 +40,7 @@ final class Run {
         builder.store(line.store())
                 .lease(Duration.ofDays(1))
                 .unloadAfter(Duration.ofMillis(1))
-                .onLost(lost -> {});
+                .onLost(losses::add);
         stepped = Stepped.open(
                 builder,
                 role -> whileAlive(role.equals("client") ? clientThread : task -> agenda.soon(name + role, task)));
@@ -58,7 +67,7 @@ final class Run {
 
     void every(long millis, Runnable task) {
         agenda.after(millis, () -> {
-            if (isAlive) {
+            if (isAlive && !isClosed) {
                 every(millis, task);
                 try {
                     task.run();
@@ -70,12 +79,12 @@ final class Run {
 
     /** Plans a commit if one is wanted. Commits are slow, so that much happens before them. */
     void planCommit() {
-        if (isAlive && !isCommitDue && stepped.wantsToCommit()) {
+        if (isAlive && !isClosed && !isCommitDue && stepped.wantsToCommit()) {
             isCommitDue = true;
             SplittableRandom random = agenda.random(name + " commit");
             agenda.after(1 + random.nextInt(random.nextInt(4) == 0 ? 600 : 20), () -> {
                 isCommitDue = false;
-                if (isAlive) {
+                if (isAlive && !isClosed) {
                     stepped.commit();
                 }
             });

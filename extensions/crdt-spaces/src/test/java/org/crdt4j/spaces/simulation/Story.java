@@ -53,6 +53,10 @@ final class Story {
     private static final Set<Mishap> AS_ONE_STATE =
             EnumSet.of(Mishap.WRONG_CLOCK, Mishap.RESTORED_DATABASE, Mishap.LARGE_EDIT);
 
+    /* A process is closed more often during these. */
+    private static final Set<Mishap> OF_STORES =
+            EnumSet.of(Mishap.OUTAGE, Mishap.COMMITS_IN_DOUBT, Mishap.EXPIRED_LEASE, Mishap.RESTORED_DATABASE);
+
     private final World world;
     private final Model model;
     private final Faults faults;
@@ -63,6 +67,8 @@ final class Story {
     private final List<Long> backups = new ArrayList<>();
     private final Map<Long, Long> times = new HashMap<>();
 
+    private final boolean hasShutdowns;
+
     private boolean allMayWrite;
     private boolean wasRestored;
 
@@ -72,6 +78,7 @@ final class Story {
         this.random = random;
         model = world.model;
         faults = new Faults(world);
+        hasShutdowns = world.agenda.random("shutdowns").nextBoolean();
         for (Mishap mishap : Mishap.values()) {
             if (random.nextInt(5) < 2 || mishap == Mishap.OFFLINE) {
                 mishaps.add(mishap);
@@ -116,6 +123,7 @@ final class Story {
                     world.note(() -> mishap + " " + device.name + " " + server.name + " " + space);
                     world.count(mishap.name());
                     suffer(mishap, device, server, space);
+                    maybeShutDown(mishap, device, server, space);
                 }
             } catch (StoreException outage) {
                 world.count("uses in an outage");
@@ -204,6 +212,29 @@ final class Story {
             case SNAPSHOT -> run.stepped().snapshot(space);
             case PRESENCE ->
                 device.run.space(space).sync().showPresence(Map.of("at", Model.stamp(space) + model.moment()));
+        }
+    }
+
+    /* The mishap is still under way, and half of the processes have made a last change. */
+    private void maybeShutDown(Mishap mishap, World.Device device, World.Server server, String space) {
+        SplittableRandom choice = world.agenda.random("shutdown");
+        if (!hasShutdowns || choice.nextInt(100) >= (OF_STORES.contains(mishap) ? 60 : 10)) {
+            return;
+        }
+        boolean isServer = choice.nextInt(3) > 0;
+        Run run = isServer ? server.run : device.run;
+        world.pass(choice.nextBoolean() ? 0 : choice.nextInt(300));
+        try {
+            if (choice.nextBoolean()) {
+                edit(run.name, run.space(space), !isServer, 0);
+            }
+        } catch (StoreException outage) {
+            world.count("uses in an outage");
+        }
+        if (isServer) {
+            faults.shutDown(server, choice.nextBoolean());
+        } else {
+            faults.shutDown(device);
         }
     }
 
