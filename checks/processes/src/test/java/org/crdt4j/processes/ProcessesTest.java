@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
  * <p>A round has two servers and two to four clients, which use only the public API, and a synchronous standby. Half of the rounds go
  * through PgBouncer, and half keep the history. The seed also decides on upload rules, {@code timeToLive} and {@code forgetAfter}. All
  * servers run one follower, and one has a pool of only two connections. The processes change, read and listen at random, while the
- * round injects each fault once. At the end, all processes, their listeners, the table of the follower and a new process must agree.
+ * round injects each fault once. Processes are killed, or closed during an outage or a failover. At the end,
+ * all processes, their listeners, the table of the follower and a new process must agree.
  * The logs of spaces that are not opened again must show that their data has expired.
  */
 final class ProcessesTest {

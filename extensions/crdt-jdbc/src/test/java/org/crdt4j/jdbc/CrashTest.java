@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes write the same spaces while they are killed and paused, and the database crashes. */
+/** Real processes write the same spaces while they are killed, closed and paused, and the database crashes. */
 @Tag("slow")
 final class CrashTest {
     private record Running(Process process, AtomicInteger confirmations, Future<?> output) {}
@@ -59,7 +59,13 @@ final class CrashTest {
         startWorker();
         for (int round = 0; round < Math.max(2, Scale.of(3)); round++) {
             awaitProgress();
-            kill(running.get(random.nextInt(2)));
+            Running victim = running.get(random.nextInt(2));
+            if (round % 2 == 0) {
+                kill(victim);
+            } else {
+                beginToClose(victim);
+                awaitClosed(victim);
+            }
             startWorker();
         }
         awaitProgress();
@@ -86,7 +92,10 @@ final class CrashTest {
                 case 1 -> pauseUntilFenced(victim);
                 default -> {
                     cluster.crash();
+                    beginToClose(victim);
                     cluster.restart();
+                    awaitClosed(victim);
+                    startWorker();
                 }
             }
         }
@@ -173,6 +182,18 @@ final class CrashTest {
     private void kill(Running worker) throws Exception {
         worker.process().toHandle().destroyForcibly(); // leaves its output open
         worker.process().waitFor();
+        worker.output().get();
+        running.remove(worker);
+    }
+
+    private static void beginToClose(Running worker) throws IOException {
+        worker.process().getOutputStream().write('\n');
+        worker.process().getOutputStream().flush();
+    }
+
+    private void awaitClosed(Running worker) throws Exception {
+        await("a process ends, with seed " + seed, () -> !worker.process().isAlive());
+        assertEquals(0, worker.process().exitValue(), Files.readString(directory.resolve("errors")));
         worker.output().get();
         running.remove(worker);
     }

@@ -3,21 +3,33 @@ package org.crdt4j.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 
-/** A process that writes until its input ends, and prints each write when it is confirmed. Arguments: URL or file, name, seed. */
+/**
+ * A process that writes until its input ends, and prints each write when it is confirmed. A byte of input makes it close its spaces beside the
+ * writing thread. Arguments: URL or file, name, seed.
+ */
 final class Worker {
     static final int SPACES = 8;
     static final Duration LEASE = Duration.ofSeconds(1);
+
+    private static final CompletableFuture<Spaces> OPENED = new CompletableFuture<>();
+
+    /* the space of each element that was accepted and is not confirmed yet */
+    private static final Map<String, String> UNCONFIRMED = new ConcurrentHashMap<>();
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
     private Worker() {}
 
@@ -37,6 +49,7 @@ final class Worker {
         String name = arguments[1];
         SplittableRandom random = new SplittableRandom(Long.parseLong(arguments[2]));
         Spaces spaces = open(arguments[0], name);
+        OPENED.complete(spaces);
         for (int number = 0; ; number++) {
             Space space = spaces.space("s" + random.nextInt(SPACES));
             String element = name + "/" + number;
@@ -47,7 +60,9 @@ final class Worker {
                             changes.counter("count").increment();
                             changes.<String>register("ballast").assign(ballast);
                         }))
-                        .thenRun(() -> System.out.println(space.name() + " " + element + " ."));
+                        .thenRun(() -> print(space.name(), element));
+                UNCONFIRMED.put(element, space.name());
+                var unused = printed.thenRun(() -> UNCONFIRMED.remove(element));
                 if (number % 4 == 0) {
                     printed.exceptionally(lost -> null).join();
                     LockSupport.parkNanos(2_000_000);
@@ -59,13 +74,34 @@ final class Worker {
         }
     }
 
+    private static void print(String space, String element) {
+        System.out.println(space + " " + element + " .");
+    }
+
     private static void endWithInput() {
         try {
-            System.in.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException failure) {
-            System.err.println(failure);
+            if (System.in.read() >= 0) {
+                close();
+            }
+        } catch (IOException | RuntimeException failure) {
+            failure.printStackTrace();
+            Runtime.getRuntime().halt(1);
         }
         Runtime.getRuntime().halt(0);
+    }
+
+    /* Closing vouches for each write that was accepted, unless onLost has got it. */
+    private static void close() {
+        try {
+            OPENED.join().close();
+        } catch (LostChangesException fenced) { // the lease is short, so another process may have taken the identity
+            System.err.println(fenced);
+        }
+        UNCONFIRMED.forEach((element, space) -> {
+            if (!REPORTED.contains(element)) {
+                print(space, element);
+            }
+        });
     }
 
     private static Spaces open(String where, String name) {
@@ -75,6 +111,8 @@ final class Worker {
                         .store(store(where))
                         .lease(LEASE)
                         .unloadAfter(Duration.ofMillis(20))
+                        .onLost(lost -> REPORTED.addAll(
+                                lost.copy().<String>set("elements").elements()))
                         .open();
             } catch (StoreException outage) {
                 LockSupport.parkNanos(100_000_000);

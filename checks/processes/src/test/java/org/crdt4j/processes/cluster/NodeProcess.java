@@ -168,7 +168,20 @@ public final class NodeProcess {
 
     /** Lets the process close its spaces, and kills it as soon as that has returned. Even a failed close has reported all losses. */
     public void closeAndKill() throws InterruptedException {
-        call(Command.CLOSE);
+        killWhenClosed(send(Command.CLOSE));
+    }
+
+    /** Lets the process begin to close its spaces after a delay. {@link #killWhenClosed} takes the result. */
+    public CompletableFuture<?> closeAfter(long millis) {
+        return CompletableFuture.supplyAsync(
+                        () -> send(Command.CLOSE), CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS))
+                .thenCompose(answer -> answer);
+    }
+
+    public void killWhenClosed(CompletableFuture<?> closed) throws InterruptedException {
+        if (!Waits.within(Waits.LIMIT.multipliedBy(2), closed::isDone)) {
+            throw new AssertionError("gave up waiting until " + author.name() + " has closed");
+        }
         end(Ledger.Ending.CLOSED);
     }
 

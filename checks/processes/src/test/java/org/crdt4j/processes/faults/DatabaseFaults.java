@@ -30,11 +30,16 @@ final class DatabaseFaults {
     }
 
     static void failOver(Cluster cluster, Choices choices) {
+        promoteStandby(cluster);
+        useNewPrimary(cluster);
+    }
+
+    /** Crashes the primary and promotes the standby, which the servers cannot reach yet. */
+    static void promoteStandby(Cluster cluster) {
         if (cluster.setup().reclaimsRights()) {
             cluster.ledger().reclaimsRightsFrom(System.nanoTime());
         }
         cluster.database().failOver();
-        useNewPrimary(cluster);
     }
 
     /** In half of the cases a deletion is among the lost commits, so that the number of a generation is given out twice. */
@@ -51,7 +56,7 @@ final class DatabaseFaults {
         useNewPrimary(cluster);
     }
 
-    private static void useNewPrimary(Cluster cluster) {
+    static void useNewPrimary(Cluster cluster) {
         for (Server server : cluster.servers()) {
             server.followPrimary();
             server.link().reset();

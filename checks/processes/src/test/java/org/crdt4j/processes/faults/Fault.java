@@ -19,10 +19,11 @@ public record Fault(String name, Injection injection) {
     public static List<Fault> all() {
         List<Fault> faults = new ArrayList<>(List.of(
                 new Fault("kill-server", ProcessFaults::killServer),
-                new Fault("close-server", ProcessFaults::closeServer),
+                new Fault("close-server", Shutdowns::closeServerInAnOutage),
+                new Fault("close-in-failover", Shutdowns::closeServerInAFailover),
                 new Fault("fence-server", ProcessFaults::fenceServer),
                 new Fault("kill-client", ProcessFaults::killClient),
-                new Fault("close-client", ProcessFaults::closeClient),
+                new Fault("close-client", Shutdowns::closeClient),
                 new Fault("suspend", ProcessFaults::suspend),
                 new Fault("server-clock", ProcessFaults::setClockOfServer),
                 new Fault("client-clock", ProcessFaults::setClockOfClient),

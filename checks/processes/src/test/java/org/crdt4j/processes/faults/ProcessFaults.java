@@ -22,13 +22,6 @@ final class ProcessFaults {
         restart(cluster, choices, server);
     }
 
-    static void closeServer(Cluster cluster, Choices choices) throws Exception {
-        Server server = choices.of(cluster.servers());
-        cluster.routeDevicesTo(cluster.otherThan(server));
-        server.process().closeAndKill();
-        restart(cluster, choices, server);
-    }
-
     /** One server is silent for longer than its lease. Another starts meanwhile, and may take its identity. */
     static void fenceServer(Cluster cluster, Choices choices) throws Exception {
         Server silent = choices.of(cluster.servers());
@@ -45,7 +38,7 @@ final class ProcessFaults {
         silent.link().repair();
     }
 
-    private static void restart(Cluster cluster, Choices choices, Server server) throws IOException {
+    static void restart(Cluster cluster, Choices choices, Server server) throws IOException {
         server.start();
         Device device = choices.of(cluster.devices());
         device.use(server);
@@ -55,12 +48,6 @@ final class ProcessFaults {
     static void killClient(Cluster cluster, Choices choices) throws Exception {
         Device device = choices.of(cluster.devices());
         device.process().kill();
-        device.start();
-    }
-
-    static void closeClient(Cluster cluster, Choices choices) throws Exception {
-        Device device = choices.of(cluster.devices());
-        device.process().closeAndKill();
         device.start();
     }
 

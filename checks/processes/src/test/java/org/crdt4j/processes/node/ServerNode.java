@@ -11,6 +11,7 @@ import java.util.random.RandomGenerator;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.processes.messages.Callback;
 import org.crdt4j.processes.messages.Command;
+import org.crdt4j.processes.messages.Promise;
 import org.crdt4j.processes.messages.Setup;
 import org.crdt4j.processes.messages.Waits;
 import org.crdt4j.processes.model.AccessRules;
@@ -22,6 +23,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesBuilder;
+import org.crdt4j.spaces.store.StoreException;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A process that keeps spaces in PostgreSQL, and serves clients. */
@@ -160,6 +162,10 @@ final class ServerNode extends Node {
         sockets.close();
         endpoint.close();
         table.close();
-        spaces.close();
+        try {
+            spaces.close();
+        } catch (StoreException late) { // no fault of a round lasts as long as the patience
+            Reports.violation(Promise.DURABLE, "closing has given up although the database was back: " + late);
+        }
     }
 }
