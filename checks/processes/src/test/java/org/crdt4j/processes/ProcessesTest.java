@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  *
  * <ul>
  *   <li>{@code -Dcrdt4j.seed=7} is the seed of the first round. It fixes the settings and the faults, but not the timing.
- *   <li>{@code -Dcrdt4j.minutes=60} goes on with the next seeds for that long.
+ *   <li>{@code -Dcrdt4j.minutes=60} goes on with the next seeds for that long, and adds the faults that take long.
  *   <li>{@code -Dcrdt4j.faults=failover,delete,failover} injects only these faults, in a random order.
  * </ul>
  *
@@ -50,9 +50,10 @@ final class ProcessesTest {
 
     private static List<Fault> chosenFaults() {
         String names = System.getProperty("crdt4j.faults", "");
-        return names.isEmpty()
-                ? Fault.all()
-                : Stream.of(names.split(",")).map(ProcessesTest::named).toList();
+        if (names.isEmpty()) {
+            return Long.getLong("crdt4j.minutes", 0) > 0 ? Fault.all() : Fault.quick();
+        }
+        return Stream.of(names.split(",")).map(ProcessesTest::named).toList();
     }
 
     private static Fault named(String name) {

@@ -2,6 +2,10 @@
 package org.crdt4j.processes.cluster;
 
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.jdbc.testing.PostgresCluster;
@@ -89,6 +93,16 @@ public final class Database implements AutoCloseable {
         PostgresCluster.execute(
                 plainUrl(standby.address()),
                 isLagging ? "select pg_wal_replay_pause()" : "select pg_wal_replay_resume()");
+    }
+
+    /** Lets the commits of all servers wait until the returned connection ends. Reads and marks go on. */
+    public Connection holdCommits() throws SQLException {
+        Connection connection = DriverManager.getConnection(plainUrl(primary.address()));
+        try (Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute("lock table crdt_identity in exclusive mode");
+        }
+        return connection;
     }
 
     /** Crashes the primary, and promotes the standby, which has every confirmed commit. */

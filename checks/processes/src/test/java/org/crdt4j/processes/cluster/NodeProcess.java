@@ -173,9 +173,9 @@ public final class NodeProcess {
 
     /** Lets the process begin to close its spaces after a delay. {@link #killWhenClosed} takes the result. */
     public CompletableFuture<?> closeAfter(long millis) {
-        return CompletableFuture.supplyAsync(
-                        () -> send(Command.CLOSE), CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS))
-                .thenCompose(answer -> answer);
+        return new CompletableFuture<Command>()
+                .completeOnTimeout(Command.CLOSE, millis, TimeUnit.MILLISECONDS)
+                .thenCompose(this::send);
     }
 
     public void killWhenClosed(CompletableFuture<?> closed) throws InterruptedException {

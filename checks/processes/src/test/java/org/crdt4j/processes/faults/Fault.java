@@ -8,7 +8,7 @@ import org.crdt4j.processes.cluster.Cluster;
 import org.crdt4j.processes.messages.Callback;
 import org.crdt4j.processes.messages.Command;
 
-/** A fault with its name. To add one, write a method in one of the groups, and list it in {@link #all}. */
+/** A fault with its name. To add one, write a method in one of the groups, and list it in {@link #quick} or {@link #all}. */
 public record Fault(String name, Injection injection) {
 
     /** Causes some trouble, and ends it before returning. */
@@ -17,10 +17,16 @@ public record Fault(String name, Injection injection) {
     }
 
     public static List<Fault> all() {
+        List<Fault> faults = new ArrayList<>(quick());
+        faults.add(new Fault("close-in-failover", Shutdowns::closeServerInAFailover));
+        return faults;
+    }
+
+    /** Returns the faults that are short enough for the gate. */
+    public static List<Fault> quick() {
         List<Fault> faults = new ArrayList<>(List.of(
                 new Fault("kill-server", ProcessFaults::killServer),
                 new Fault("close-server", Shutdowns::closeServerInAnOutage),
-                new Fault("close-in-failover", Shutdowns::closeServerInAFailover),
                 new Fault("fence-server", ProcessFaults::fenceServer),
                 new Fault("kill-client", ProcessFaults::killClient),
                 new Fault("close-client", Shutdowns::closeClient),

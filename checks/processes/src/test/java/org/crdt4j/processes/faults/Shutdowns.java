@@ -1,16 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.processes.faults;
 
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.processes.cluster.Cluster;
 import org.crdt4j.processes.cluster.Device;
 import org.crdt4j.processes.cluster.Member;
 import org.crdt4j.processes.cluster.Server;
 import org.crdt4j.processes.messages.Command;
+import org.crdt4j.processes.messages.Waits;
+import org.crdt4j.processes.model.SpaceName;
 import org.crdt4j.processes.verdict.Period;
 
 /** A process ends in order, at a random moment of another fault. A server closes its endpoint, its follower and its spaces. */
 final class Shutdowns {
+
+    /* A server first waits for its requests and its follower, so only in a long outage does it begin to close its spaces. */
+    private static final List<Duration> OUTAGES =
+            List.of(Duration.ofSeconds(1), Duration.ofSeconds(8), Duration.ofSeconds(12));
+
     private Shutdowns() {}
 
     static void closeServerInAnOutage(Cluster cluster, Choices choices) throws Exception {
@@ -25,7 +35,7 @@ final class Shutdowns {
         restart(cluster, choices, server, closed);
     }
 
-    /** The server has all devices, so it may be storing an upload when the primary fails. In half of the cases the standby lags. */
+    /** The server has all devices, and is storing their uploads when the primary fails. In half of the cases the standby lags. */
     static void closeServerInAFailover(Cluster cluster, Choices choices) throws Exception {
         Server server = choices.of(cluster.servers());
         for (Device device : cluster.devices()) {
@@ -38,15 +48,22 @@ final class Shutdowns {
             cluster.database().detachStandby();
         }
         choices.pauseBriefly();
-        cluster.devices().forEach(device -> device.process().tell(Command.HURRY));
-        CompletableFuture<?> closed = server.process().closeAfter(choices.briefMillis());
-        if (lags) {
-            cluster.database().failOverToDetachedStandby();
-            cluster.ledger().lostCommits(Period.since(start));
-        } else {
-            DatabaseFaults.promoteStandby(cluster);
+        Connection lock = cluster.database().holdCommits();
+        CompletableFuture<?> closed;
+        try (lock) {
+            for (Device device : cluster.devices()) {
+                device.process().call(Command.WRITE_MANY, choices.of(SpaceName.SHARED), 1);
+            }
+            choices.pauseBriefly();
+            closed = server.process().closeAfter(choices.briefMillis());
+            if (lags) {
+                cluster.database().failOverToDetachedStandby();
+                cluster.ledger().lostCommits(Period.since(start));
+            } else {
+                DatabaseFaults.promoteStandby(cluster);
+            }
         }
-        choices.pauseBriefly();
+        boolean unused = Waits.within(choices.of(OUTAGES), closed::isDone);
         DatabaseFaults.useNewPrimary(cluster);
         restart(cluster, choices, server, closed);
     }

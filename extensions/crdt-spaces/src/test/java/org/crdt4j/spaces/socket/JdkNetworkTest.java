@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class JdkNetworkTest implements SocketSession {
 
     private record Timed(Duration delay, Runnable task) {}
 
-    private record Frame(int opcode, boolean isLast, byte[] data) {}
+    private record Frame(int opcode, boolean isLast, ByteBuffer data) {}
 
     private final Queue<Timed> timer = new ConcurrentLinkedQueue<>();
     private final AtomicInteger received = new AtomicInteger();
@@ -69,7 +70,7 @@ final class JdkNetworkTest implements SocketSession {
 
     @BeforeEach
     void connect() throws IOException, NoSuchAlgorithmException {
-        try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
             listening.setReceiveBufferSize(16 << 10);
             URI address = URI.create("ws://127.0.0.1:" + listening.getLocalPort());
             CompletableFuture<SocketConnection> opened = new JdkNetwork(
@@ -118,7 +119,7 @@ final class JdkNetworkTest implements SocketSession {
         for (int index = 0; index < size; index++) {
             data[index] = (byte) (data[index] ^ mask[index % 4]);
         }
-        return new Frame(first & 15, first >= 128, data);
+        return new Frame(first & 15, first >= 128, ByteBuffer.wrap(data));
     }
 
     private byte[] readMessage() throws IOException {
@@ -126,7 +127,7 @@ final class JdkNetworkTest implements SocketSession {
         Frame frame;
         do {
             frame = readFrame();
-            message.writeBytes(frame.data());
+            message.writeBytes(frame.data().array());
         } while (frame.opcode() == PONG || !frame.isLast());
         return message.toByteArray();
     }
@@ -161,7 +162,7 @@ final class JdkNetworkTest implements SocketSession {
         sendToDevice();
         sendToDevice();
         device.send(new byte[] {1});
-        assertArrayEquals(new byte[] {1}, readFrame().data());
+        assertArrayEquals(new byte[] {1}, readFrame().data().array());
 
         passTime();
 
@@ -169,7 +170,7 @@ final class JdkNetworkTest implements SocketSession {
         for (int probe = 0; probe < 3; probe++) {
             assertEquals(PONG, readFrame().opcode());
         }
-        assertArrayEquals(new byte[] {2}, readFrame().data());
+        assertArrayEquals(new byte[] {2}, readFrame().data().array());
         sendToDevice();
         assertFalse(closed.isDone());
         assertEquals(1, timer.size(), "the next message starts the probes again");
