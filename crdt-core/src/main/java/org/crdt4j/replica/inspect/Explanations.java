@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotSet;
@@ -61,6 +63,12 @@ public final class Explanations {
             String name = ObjectNames.shown(entry.name());
             return new Explanation(name, entry.type().name(), value, bytes, origins.get(), pending, missing, together);
         };
+    }
+
+    /** Takes a snapshot of an object. The result reports its type and its size, and needs no lock. */
+    public Consumer<ObjLongConsumer<String>> sizeOf(ObjectEntry<?, ?, ?> entry) {
+        LongSupplier size = bytes(entry, new ArrayList<>());
+        return receiver -> receiver.accept(entry.type().name(), size.getAsLong());
     }
 
     private LongSupplier bytes(ObjectEntry<?, ?, ?> entry, List<Exception> failures) {
