@@ -25,7 +25,11 @@ class CrdtMetricsAutoConfiguration {
     @Bean
     @ConditionalOnBean(GossipNode.class)
     MeterBinder crdt4jMetrics(GossipNode node) {
-        return registry -> MicrometerMetrics.bind(node, registry);
+        return registry -> {
+            if (!ReplicaConfiguration.isMock(node)) {
+                MicrometerMetrics.bind(node, registry);
+            }
+        };
     }
 
     @Bean

@@ -26,6 +26,8 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** The WebSockets for clients of spaces and for editors. Neither starts without a bean that decides on access. */
@@ -52,12 +54,16 @@ class EndpointsConfiguration {
         }
     }
 
-    /* Unlike ConditionalOnProperty, this accepts a placeholder that has no value yet during ahead-of-time processing. */
+    /*
+     * Unlike ConditionalOnProperty, this accepts a placeholder that has no value yet during ahead-of-time processing. An empty path means
+     * that there is no socket, except during that processing, since the path may then be set where the application runs.
+     */
     private static boolean hasPath(ConditionContext context, String property) {
-        return !"false"
-                .equalsIgnoreCase(Binder.get(context.getEnvironment())
-                        .bind(property, String.class)
-                        .orElse("false"));
+        String path = Binder.get(context.getEnvironment())
+                .bind(property, String.class)
+                .orElse("false");
+        return !path.equalsIgnoreCase("false")
+                && (!path.isBlank() || SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -153,14 +159,19 @@ class EndpointsConfiguration {
         static ServletRegistrationBean<SocketServlet> of(
                 SocketEndpoint endpoint, String property, @Nullable String path, List<String> origins) {
             Placeholders.requireResolved(property, String.valueOf(path));
-            if (path == null || !path.startsWith("/") || path.endsWith("/") || path.contains("*")) {
+            if (path == null || !(path.isBlank() || isPath(path))) {
                 throw new IllegalArgumentException(property + " must be a path such as /shared, not '" + path + "'");
             }
             ServletRegistrationBean<SocketServlet> registration = new ServletRegistrationBean<>(
                     new SocketServlet(endpoint, origins.toArray(String[]::new)), path + "/*");
             registration.setName(property);
             registration.setLoadOnStartup(1);
+            registration.setEnabled(!path.isBlank()); // it can be empty only after ahead-of-time processing
             return registration;
+        }
+
+        private static boolean isPath(String text) {
+            return text.startsWith("/") && !text.endsWith("/") && !text.contains("*");
         }
     }
 

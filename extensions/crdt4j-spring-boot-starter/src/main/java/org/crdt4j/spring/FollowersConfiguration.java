@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 import org.crdt4j.jdbc.SpaceFollower;
 import org.crdt4j.spaces.Spaces;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -36,6 +37,12 @@ class FollowersConfiguration {
             DataSource pool = pools.getObject();
             return new InSpring(pool, managers.getIfAvailable(() -> new DataSourceTransactionManager(pool)));
         });
+    }
+
+    /* No bean has to use a follower, so lazy initialization would never start it. */
+    @Bean
+    static LazyInitializationExcludeFilter crdt4jEagerFollowers() {
+        return LazyInitializationExcludeFilter.forBeanTypes(SpaceFollower.class);
     }
 
     private static final class InSpring implements SpaceFollower.Transactions {

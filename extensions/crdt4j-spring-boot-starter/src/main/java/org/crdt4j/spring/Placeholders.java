@@ -28,8 +28,10 @@ final class Placeholders {
     /** Throws an {@link IllegalStateException} if a value has a placeholder. The message shows no other part of the value. */
     static void requireResolved(String property, String value) {
         firstIn(value).ifPresent(placeholder -> {
-            throw new IllegalStateException("the placeholder " + placeholder + " in " + property
-                    + " has no value; set that variable, or override the property");
+            throw new SettingException(
+                    "The placeholder " + placeholder + " in " + property + " has no value",
+                    "Set that variable, or override " + property,
+                    null);
         });
     }
 }

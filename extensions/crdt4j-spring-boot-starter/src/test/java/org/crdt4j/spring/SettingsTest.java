@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
@@ -39,6 +40,12 @@ final class SettingsTest {
         environment.getPropertySources().addLast(new SystemEnvironmentPropertySource("systemEnvironment", variables));
         environment.getPropertySources().addLast(new MapPropertySource("file", file));
         return environment;
+    }
+
+    private static Set<String> warningsOf(Environment environment) {
+        Set<String> warnings = new TreeSet<>(SettingsCheck.earlyWarnings(environment));
+        warnings.addAll(SettingsCheck.warnings(environment, new DefaultListableBeanFactory()));
+        return warnings;
     }
 
     @Test
@@ -98,7 +105,7 @@ final class SettingsTest {
                         "false",
                         "spring.cache.type",
                         "none"));
-        Set<String> warnings = SettingsCheck.warnings(environment, new DefaultListableBeanFactory());
+        Set<String> warnings = warningsOf(environment);
         assertEquals(
                 List.of("CRDT4J_NODE_SECRET", "CRDT4J_TIMETOLIVE_CART", "crdt4j.node-cluster", "crdt4j.spaces.schema"),
                 warnings.stream().map(warning -> warning.split(" ", -1)[2]).toList());
@@ -116,7 +123,7 @@ final class SettingsTest {
                 .timeToLiveIn(environment)
                 .forEach((prefix, time) -> days.put(prefix, (int) time.toDays()));
         assertEquals(expected, days);
-        Set<String> warnings = SettingsCheck.warnings(environment, new DefaultListableBeanFactory());
+        Set<String> warnings = warningsOf(environment);
         assertEquals(texts.length, warnings.size(), warnings::toString);
         for (String text : texts) {
             assertTrue(warnings.toString().contains(text), warnings::toString);
