@@ -21,6 +21,7 @@ final class SnippetsTest {
             Path.of("src/test/java/org/crdt4j/examples/snippets/programs"),
             Path.of("../extensions/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"),
             Path.of("../extensions/crdt4j-spring-boot-starter/src/test-support/java/org/crdt4j/spring/shop"),
+            Path.of("../checks/spring-modes/src/test/java/org/crdt4j/spring/modes"),
             Path.of("../checks/spark/src/test/java/org/crdt4j/checks/jobs"),
             Path.of("../checks/flink/src/test/java/org/crdt4j/checks/jobs"),
             Path.of("../checks/hazelcast/src/test/java/org/crdt4j/checks/jobs"),
