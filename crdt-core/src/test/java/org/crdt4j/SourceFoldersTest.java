@@ -40,7 +40,8 @@ final class SourceFoldersTest {
                         "crdt-core: ../tools/crdt-testkit/src/main/java",
                         "spring-boot-3: ../../extensions/crdt4j-spring-boot-starter/src/test-support/java",
                         "spring-boot-3: ../../extensions/crdt4j-spring-boot-starter/src/test/java",
-                        "spring-boot-3: ../spring-jpa/src/test/java"),
+                        "spring-boot-3: ../spring-jpa/src/test/java",
+                        "spring-modes-3: ../spring-modes/src/test/java"),
                 foreign);
     }
 }

@@ -140,6 +140,7 @@ public final class StorableTypes {
             remedy =
                     "Make it a data class, or register it; a class of a library needs a custom codec. If it is a data class that R8 has processed, keep it with all members";
         }
-        return Optional.of(type.getName() + " is not registered. " + remedy);
+        return Optional.of(type.getName() + " is not registered. " + remedy
+                + ". In Spring Boot, crdt4j.values lists the registered classes");
     }
 }

@@ -135,6 +135,16 @@ final class StartFailuresTest {
     }
 
     @Test
+    void unlistedClassInALaterWrite_namesTheList() {
+        try (ConfigurableApplicationContext application =
+                Application.start(StarterTest.Nothing.class, "crdt4j.values.100=" + Shirt.class.getName())) {
+            Replica replica = application.getBean(Replica.class);
+            RuntimeException refusal = assertThrows(IllegalArgumentException.class, () -> new WritesAtStart(replica));
+            assertTrue(refusal.getMessage().contains("crdt4j.values"), refusal::getMessage);
+        }
+    }
+
+    @Test
     void unlistedClassInAWriteAtTheStart_namesTheList() {
         assertReport(
                 logOfFailure(WritesAtStart.class, "crdt4j.values.100=" + Shirt.class.getName()),
