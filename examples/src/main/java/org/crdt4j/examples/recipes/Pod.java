@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.recipes;
+
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.net.node.GossipNode;
+
+// snippet: recipe-pod
+/** Gives a node a timer, and ends the timer, the jobs, the node and the replica in order. */
+public final class Pod implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(Pod.class.getName());
+
+    private final GossipNode node;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Deque<AutoCloseable> jobs = new ConcurrentLinkedDeque<>();
+
+    /** Waits until the node has the data of its cluster, or else closes it and its replica. */
+    public Pod(GossipNode node, Duration timeout) throws InterruptedException {
+        this.node = node;
+        boolean hasData = false;
+        try {
+            hasData = node.awaitData(timeout);
+        } finally {
+            if (!hasData) {
+                close();
+            }
+        }
+        if (!hasData) {
+            throw new IllegalStateException("No peer has sent the data within " + timeout);
+        }
+    }
+
+    /** Repeats a task, also after it has thrown. */
+    public void every(Duration interval, Runnable task) {
+        long nanos = interval.toNanos();
+        var repeated = timer.scheduleWithFixedDelay(() -> run(task), nanos, nanos, TimeUnit.NANOSECONDS);
+        jobs.push(() -> repeated.cancel(false));
+    }
+
+    /** Returns the job, and closes it before the node ends, so that peers get its last change. */
+    public <T extends AutoCloseable> T manage(T job) {
+        jobs.push(job);
+        return job;
+    }
+
+    /** Ends the pod. Call it in the shutdown hook, after the last request. */
+    @Override
+    public void close() {
+        timer.shutdown();
+        for (AutoCloseable job = jobs.poll(); job != null; job = jobs.poll()) {
+            try {
+                job.close();
+            } catch (Exception failure) {
+                LOG.log(Logger.Level.WARNING, "A job could not be closed.", failure);
+            }
+        }
+        node.leave(); // with a storage, call close() instead
+        node.replica().close();
+    }
+
+    private static void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error failure) {
+            LOG.log(Logger.Level.WARNING, "A timer's task has failed, and will run again.", failure);
+        }
+    }
+}
+// end

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.recipes;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.examples.recipes.Cluster.Member;
+
+/** Sends the requests of a steady, a greedy and many passing clients, and compares the answers with a list of them. */
+final class RateLimitJob implements Cluster.Job<RateLimit> {
+
+    private static final int LIMIT = 6;
+
+    /* The end of the window is given by the clock of the pod, and as the true time. */
+    private record Passed(int write, long end, Instant trueEnd, Instant time) {}
+
+    private final Duration window;
+    private final List<Passed> greedy = new ArrayList<>();
+    private Instant nextSteady = Instant.MIN;
+    private final List<Instant> passingClients = new ArrayList<>();
+    private int clients;
+
+    RateLimitJob(Duration window) {
+        this.window = window;
+    }
+
+    @Override
+    public RateLimit start(Member<RateLimit> member) {
+        return new RateLimit(member.replica, member.clock, "api", LIMIT, window);
+    }
+
+    @Override
+    public void work(Cluster<RateLimit> cluster) {
+        Instant now = cluster.now();
+        if (!now.isBefore(nextSteady)) {
+            nextSteady = now.plus(window.dividedBy(LIMIT - 1));
+            assertTrue(cluster.anyMember().job.allow("steady"), "the steady client is refused");
+        }
+        assertTrue(cluster.anyMember().job.allow("client-" + clients++), "a new client is refused");
+        passingClients.removeIf(now.minus(window)::isAfter);
+        passingClients.add(now);
+        greedy.removeIf(passed -> passed.time().isBefore(now.minus(window).minusSeconds(120)));
+        for (int request = 0; request < 2; request++) {
+            requestGreedily(cluster, cluster.anyMember());
+        }
+    }
+
+    private void requestGreedily(Cluster<RateLimit> cluster, Member<RateLimit> member) {
+        long clock = member.clock.millis();
+        List<Passed> counted = greedy.stream()
+                .filter(passed -> member.knows(passed.write()) && passed.end() > clock)
+                .toList();
+        if (member.job.allow("greedy")) {
+            // A restart counts a lease by the wall clock, so a wrong clock can end it early.
+            Duration doubt = cluster.sinceLastFault().compareTo(window) > 0 ? Duration.ZERO : Duration.ofMinutes(1);
+            long certain = counted.stream()
+                    .filter(passed -> passed.trueEnd().minus(doubt).isAfter(cluster.now()))
+                    .count();
+            assertTrue(certain < LIMIT, () -> "a request has passed after " + certain);
+            long end = (clock / window.toMillis() + 1) * window.toMillis();
+            greedy.add(new Passed(cluster.wroteAt(member), end, cluster.now().plusMillis(end - clock), cluster.now()));
+        } else {
+            assertTrue(counted.size() >= LIMIT, () -> "a request is refused after " + counted.size());
+        }
+    }
+
+    @Override
+    public void check(Cluster<RateLimit> cluster, Member<RateLimit> member) {
+        // Two clients come again and again, at three pods. All others come once.
+        int entries = member.replica.expiringMap("rate/api/counts").size();
+        Instant oldestLive = cluster.now().minus(window);
+        long live = passingClients.stream().filter(oldestLive::isBefore).count();
+        if (cluster.sinceLastFault().compareTo(window.plusMinutes(1)) > 0) {
+            assertTrue(entries <= live + 2 * 3, () -> entries + " entries for " + live + " clients");
+        }
+    }
+}
