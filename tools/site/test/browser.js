@@ -10,20 +10,27 @@ import { serve } from '../serve.js';
 
 const SCREENS = { desktop: { width: 1366, height: 900 }, phone: { width: 390, height: 844 } };
 const PAGES = { readme: '', manual: 'docs/', tutorial: 'docs/tutorial.html', types: 'docs/types/', engines: 'docs/guide/engines.html',
-  operations: 'docs/guide/operations.html#with-your-own-kryo', changelog: 'CHANGELOG.html#110' };
+  operations: 'docs/guide/operations.html#with-your-own-kryo', changelog: 'CHANGELOG.html#110', presence: 'docs/recipes/presence.html' };
 // What newcomers search for, and the page that has to be among the first four results.
 const SEARCHES = {
   'getting started': 'docs/tutorial',
   TTL: 'docs/guide/expiry',
   persistence: 'docs/operate/storage',
-  presence: 'docs/guide/expiry',
+  presence: 'docs/recipes/presence',
+  'who is online': 'docs/recipes/presence',
   'custom CRDT': 'docs/guide/own-types',
   'garbage collection': 'docs/guide/forgetting',
   'split brain': 'docs/operate/clustering',
   install: '',
   backup: 'docs/operate/storage',
   Spark: 'docs/guide/engines',
-  'rate limit': 'docs/guide/expiry',
+  'rate limit': 'docs/recipes/rate-limit',
+  throttle: 'docs/recipes/rate-limit',
+  'service discovery': 'docs/recipes/registry',
+  revoke: 'docs/recipes/deny-list',
+  blocklist: 'docs/recipes/deny-list',
+  'feature flag': 'docs/recipes/feature-flags',
+  leaderboard: 'docs/recipes/leaderboard',
   serialization: 'docs/guide/embedding',
   encryption: 'SECURITY',
   metrics: 'docs/operate/monitoring',

@@ -27,13 +27,12 @@ public final class Leaderboard implements AutoCloseable {
     private final Subscription subscription;
     // Only the subscription uses these two, and the replica makes its calls one at a time.
     private final Map<String, Score> scores = new HashMap<>();
-    private final NavigableSet<Score> ranking = new TreeSet<>(
-            Comparator.comparingLong(Score::points).reversed().thenComparing(Score::player));
+    private final NavigableSet<Score> ranking =
+            new TreeSet<>(Comparator.comparingLong(Score::points).reversed().thenComparing(Score::player));
     private volatile List<Score> top = List.of();
 
     /** The listener gets the best players, at most {@code size}, whenever that list changes. */
-    public Leaderboard(
-            Replica replica, InstantSource clock, String name, int size, Consumer<List<Score>> listener) {
+    public Leaderboard(Replica replica, InstantSource clock, String name, int size, Consumer<List<Score>> listener) {
         if (size < 1) {
             throw new IllegalArgumentException("The size is not positive: " + size);
         }

@@ -30,10 +30,11 @@ public final class PresenceWatcher implements AutoCloseable {
         var users = replica.<String, String>multiMap(Presence.USERS);
         Subscription ofLeases = leases.onChange(
                 all -> leasesChanged(all.keySet(), Set.of()),
-                event -> leasesChanged(event.change().added().keySet(), event.change().removed().keySet()));
-        Subscription ofUsers = users.onChange(
-                all -> all.forEach((pod, first) -> usersChanged(pod, first, Set.of())),
-                event -> {
+                event -> leasesChanged(
+                        event.change().added().keySet(),
+                        event.change().removed().keySet()));
+        Subscription ofUsers =
+                users.onChange(all -> all.forEach((pod, first) -> usersChanged(pod, first, Set.of())), event -> {
                     var change = event.change();
                     var pods = List.of(change.added(), change.updated(), change.removed());
                     // Additions come first, so that a user who changes pods stays online.
@@ -46,7 +47,8 @@ public final class PresenceWatcher implements AutoCloseable {
     private void leasesChanged(Set<String> added, Set<String> removed) {
         livePods.addAll(added);
         livePods.removeAll(removed);
-        Stream.concat(added.stream(), removed.stream()).forEach(pod -> usersOf(pod).forEach(this::report));
+        Stream.concat(added.stream(), removed.stream())
+                .forEach(pod -> usersOf(pod).forEach(this::report));
     }
 
     private void usersChanged(String pod, Set<String> added, Set<String> removed) {

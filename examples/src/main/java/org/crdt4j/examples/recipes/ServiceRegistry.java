@@ -78,10 +78,11 @@ public final class ServiceRegistry implements AutoCloseable {
     }
 
     private Stream<Entry> entries(ReplicaObjects objects) {
-        return objects.<String, String>expiringMap(object).snapshot().entrySet().stream().map(it -> {
-            String[] key = it.getKey().split("/", 2);
-            return new Entry(Long.parseLong(key[0]), key[1], it.getValue());
-        });
+        return objects.<String, String>expiringMap(object).snapshot().entrySet().stream()
+                .map(it -> {
+                    String[] key = it.getKey().split("/", 2);
+                    return new Entry(Long.parseLong(key[0]), key[1], it.getValue());
+                });
     }
 }
 // end

@@ -84,7 +84,8 @@ final class AllJobsProcess {
             case "instances" -> new TreeMap<>(registry.instances());
             case "revoked" -> denyList.isRevoked(words[1]);
             case "flag" -> flags.get(words[1], "default");
-            case "top" -> board.top().stream().map(it -> it.player() + "=" + it.points()).toList();
+            case "top" ->
+                board.top().stream().map(it -> it.player() + "=" + it.points()).toList();
             default -> throw new IllegalArgumentException("unknown command " + words[0]);
         };
     }

@@ -217,7 +217,9 @@ final class Cluster<J> {
             List<byte[]> pushes = List.copyOf(from.pushes);
             from.pushes.clear();
             for (Member<J> to : reachedBy(from)) {
-                pushes.stream().filter(push -> to != from && random.nextInt(20) > 0).forEach(to.replica::receive);
+                pushes.stream()
+                        .filter(push -> to != from && random.nextInt(20) > 0)
+                        .forEach(to.replica::receive);
             }
         }
         for (Member<J> from : members) {

@@ -50,7 +50,8 @@ final class DenyListJob implements Cluster.Job<DenyList> {
     public void check(Cluster<DenyList> cluster, Member<DenyList> member) {
         for (Revocation it : ledger) {
             if (member.knows(it.write()) && it.expires().isAfter(member.clock.instant())) {
-                assertTrue(member.job.isRevoked(it.token()), () -> it + " has ended early at " + member.clock.instant());
+                assertTrue(
+                        member.job.isRevoked(it.token()), () -> it + " has ended early at " + member.clock.instant());
             }
         }
         assertFalse(member.job.isRevoked("token-" + tokens));

@@ -38,7 +38,8 @@ final class FlagsJob implements Cluster.Job<FeatureFlags> {
         Optional<String> value = cluster.random.nextInt(4) == 0 ? Optional.empty() : Optional.of("value-" + values++);
         value.ifPresentOrElse(it -> member.job.set(flag, it), () -> member.job.reset(flag));
         Set<Integer> replaces = latest(member, flag).stream().map(Write::number).collect(Collectors.toSet());
-        ledger.computeIfAbsent(flag, first -> new ArrayList<>()).add(new Write(cluster.wroteAt(member), value, replaces));
+        ledger.computeIfAbsent(flag, first -> new ArrayList<>())
+                .add(new Write(cluster.wroteAt(member), value, replaces));
     }
 
     private List<Write> latest(Member<FeatureFlags> member, String flag) {

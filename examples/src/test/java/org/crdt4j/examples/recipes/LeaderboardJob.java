@@ -43,7 +43,11 @@ final class LeaderboardJob implements Cluster.Job<Leaderboard> {
         current.removeIf(event -> event.until().plusSeconds(90).isBefore(cluster.now()));
         Instant until = cluster.now().plus(window);
         Event event = new Event(
-                "event-" + ledger.size(), "player/" + random.nextInt(25), 1 + random.nextInt(9), until, new ArrayList<>());
+                "event-" + ledger.size(),
+                "player/" + random.nextInt(25),
+                1 + random.nextInt(9),
+                until,
+                new ArrayList<>());
         ledger.put(event.id(), event);
         current.add(event);
         deliver(cluster, event);
@@ -64,18 +68,23 @@ final class LeaderboardJob implements Cluster.Job<Leaderboard> {
     @Override
     public void check(Cluster<Leaderboard> cluster, Member<Leaderboard> member) {
         // The end of an event is not exact, so the replica decides about the events that are near or past it.
-        Set<String> stored = member.replica.<String, String>expiringMap("leaderboard/game").snapshot().keySet();
+        Set<String> stored = member.replica
+                .<String, String>expiringMap("leaderboard/game")
+                .snapshot()
+                .keySet();
         Set<String> counted = new HashSet<>(stored);
         Instant soon = cluster.now().plus(Cluster.CLOCK_ERROR);
         current.stream()
-                .filter(event -> event.until().isAfter(soon) && event.writes().stream().anyMatch(member::knows))
+                .filter(event ->
+                        event.until().isAfter(soon) && event.writes().stream().anyMatch(member::knows))
                 .forEach(event -> counted.add(event.id()));
         Map<String, Long> sums = new HashMap<>();
         for (String id : counted) {
             Event event = Objects.requireNonNull(ledger.get(id));
             sums.merge(event.player(), (long) event.points(), Long::sum);
             if (cluster.sinceLastFault().compareTo(window.plusMinutes(2)) > 0) {
-                assertTrue(event.until().plus(Cluster.CLOCK_ERROR).isAfter(cluster.now()), () -> event + " still counts");
+                assertTrue(
+                        event.until().plus(Cluster.CLOCK_ERROR).isAfter(cluster.now()), () -> event + " still counts");
             }
         }
         List<Score> expected = sums.entrySet().stream()

@@ -29,7 +29,8 @@ final class Nodes implements AutoCloseable {
 
     /** Starts a node, whose seed is the first one. */
     GossipNode start(ReplicaBuilder builder) {
-        String[] seeds = nodes.stream().limit(1).map(first -> first.address().toString()).toArray(String[]::new);
+        String[] seeds =
+                nodes.stream().limit(1).map(first -> first.address().toString()).toArray(String[]::new);
         GossipNode node = GossipNode.builder(builder.open())
                 .transport(network.transport())
                 .seeds(seeds)

@@ -149,7 +149,8 @@ final class PresenceJob implements Cluster.Job<PresenceJob.Service> {
             expected.add(user);
             assertTrue(online.contains(user), () -> user + " is connected, but offline");
             assertFalse(
-                    left.get(member).contains(user) && seenBefore.getOrDefault(member, List.of()).contains(connection),
+                    left.get(member).contains(user)
+                            && seenBefore.getOrDefault(member, List.of()).contains(connection),
                     () -> user + " has stayed connected, but a listener has heard a leave");
         }
         seenBefore.put(member, seen);

@@ -209,7 +209,9 @@ final class RecipeCasesTest {
             registry.register("instance-" + thread, "host:" + port);
             registry.heartbeat();
         }));
-        assertEquals(Collections.nCopies(THREADS, "host:9"), List.copyOf(registry.instances().values()));
+        assertEquals(
+                Collections.nCopies(THREADS, "host:9"),
+                List.copyOf(registry.instances().values()));
     }
 
     @Test
@@ -269,7 +271,8 @@ final class RecipeCasesTest {
     }
 
     private static int requests(RateLimit limit, int count) {
-        return (int) IntStream.range(0, count).filter(request -> limit.allow("ann")).count();
+        return (int)
+                IntStream.range(0, count).filter(request -> limit.allow("ann")).count();
     }
 
     private void exchange() {
@@ -287,7 +290,9 @@ final class RecipeCasesTest {
     private static void inThreads(IntConsumer work) throws Exception {
         ExecutorService threads = Runtime.version().feature() < 21
                 ? Executors.newCachedThreadPool()
-                : (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+                : (ExecutorService) Executors.class
+                        .getMethod("newVirtualThreadPerTaskExecutor")
+                        .invoke(null);
         try {
             List<Callable<Object>> tasks = IntStream.range(0, THREADS)
                     .mapToObj(thread -> Executors.callable(() -> work.accept(thread)))

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -73,9 +74,10 @@ final class RecipeCostsTest {
         try (Replica replica = nodes.builder("pod").storage(storage).open()) {
             Presence presence = new Presence(replica, LEASE);
             IntStream.range(0, 1000).forEach(user -> presence.connected("user-" + user, "tab"));
-            replica.checkpoint(); // or the snapshot that these joins have begun would add its flushes
             AtomicInteger flushes = new AtomicInteger();
-            storage.inForce = flushes::incrementAndGet;
+            AtomicBoolean isDirty = new AtomicBoolean(); // a storage skips a flush that has nothing to write
+            storage.inAppend = () -> isDirty.set(true);
+            storage.inForce = () -> flushes.addAndGet(isDirty.getAndSet(false) ? 1 : 0);
             for (int beat = 1; beat <= 20; beat++) {
                 nodes.pass(LEASE.dividedBy(3));
                 replica.expire();
@@ -165,9 +167,10 @@ final class RecipeCostsTest {
         try (Replica replica = nodes.builder("pod").storage(storage).open()) {
             FeatureFlags flags = new FeatureFlags(replica, () -> true);
             List<String> read = new ArrayList<>();
-            Runnable readOnAnotherThread = () -> read.add(CompletableFuture.supplyAsync(() -> flags.get("theme", "none"))
-                    .completeOnTimeout("the read has waited", 20, TimeUnit.SECONDS)
-                    .join());
+            Runnable readOnAnotherThread =
+                    () -> read.add(CompletableFuture.supplyAsync(() -> flags.get("theme", "none"))
+                            .completeOnTimeout("the read has waited", 20, TimeUnit.SECONDS)
+                            .join());
             storage.inAppend = hangsInFlush ? () -> {} : readOnAnotherThread;
             storage.inForce = hangsInFlush ? readOnAnotherThread : () -> {};
             replica.counter("other").increment(); // while there is no flag yet

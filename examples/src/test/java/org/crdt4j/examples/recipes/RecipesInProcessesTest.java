@@ -88,7 +88,8 @@ final class RecipesInProcessesTest {
         List<String> arguments = new ArrayList<>(List.of(name, cluster, String.valueOf(startOfTest)));
         arguments.addAll(addresses.values());
         List<String> flags = List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
-        ChildProcess process = ChildProcess.start(name, flags, AllJobsProcess.class, arguments, log(name, started.size()));
+        ChildProcess process =
+                ChildProcess.start(name, flags, AllJobsProcess.class, arguments, log(name, started.size()));
         started.add(process);
         pods.put(name, process);
         addresses.put(name, process.receive(WAIT));

@@ -50,7 +50,8 @@ final class RecipesOnNodesTest {
         assertTrue(fresh.awaitData(WAIT));
         assertFalse(atFresh.isEnabled("new-checkout", true));
         assertEquals("dark", atFresh.get("theme", "dark"));
-        assertEquals(Map.of("new-checkout", "false"), fresh.replica().map("flags").snapshot());
+        assertEquals(
+                Map.of("new-checkout", "false"), fresh.replica().map("flags").snapshot());
 
         nodes.network.cutOff(fresh.address());
         assertFalse(atFresh.isEnabled("new-checkout", true), "a read needs no peer");
@@ -74,7 +75,8 @@ final class RecipesOnNodesTest {
         try (CapturedLog log = new CapturedLog(Pod.class.getName())) {
             try (Pod pod = new Pod(node, WAIT)) {
                 pod.manage(new Presence(node.replica(), LEASE)).connected("ann", "tab");
-                pod.manage(new ServiceRegistry(node.replica(), nodes.clock, "chat", LEASE)).register("a", "host:1");
+                pod.manage(new ServiceRegistry(node.replica(), nodes.clock, "chat", LEASE))
+                        .register("a", "host:1");
                 pod.manage(() -> {
                     throw new IOException("the socket is gone");
                 });

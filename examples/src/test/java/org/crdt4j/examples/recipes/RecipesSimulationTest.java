@@ -87,26 +87,29 @@ final class RecipesSimulationTest {
 
     @Test
     void sizeCheck_findsAJobThatLeavesTombstones() {
-        AssertionError failure = assertThrows(AssertionError.class, () -> runAndMeasure(
-                new Cluster<>(0, false, new Cluster.Job<ReplicatedMap<Instant, Boolean>>() {
-                    @Override
-                    public ReplicatedMap<Instant, Boolean> start(Cluster.Member<ReplicatedMap<Instant, Boolean>> member) {
-                        return member.replica.map("removed");
-                    }
+        AssertionError failure = assertThrows(
+                AssertionError.class,
+                () -> runAndMeasure(
+                        new Cluster<>(0, false, new Cluster.Job<ReplicatedMap<Instant, Boolean>>() {
+                            @Override
+                            public ReplicatedMap<Instant, Boolean> start(
+                                    Cluster.Member<ReplicatedMap<Instant, Boolean>> member) {
+                                return member.replica.map("removed");
+                            }
 
-                    @Override
-                    public void work(Cluster<ReplicatedMap<Instant, Boolean>> cluster) {
-                        cluster.anyMember().job.remove(cluster.now());
-                    }
+                            @Override
+                            public void work(Cluster<ReplicatedMap<Instant, Boolean>> cluster) {
+                                cluster.anyMember().job.remove(cluster.now());
+                            }
 
-                    @Override
-                    public void check(
-                            Cluster<ReplicatedMap<Instant, Boolean>> cluster,
-                            Cluster.Member<ReplicatedMap<Instant, Boolean>> member) {
-                        assertTrue(member.job.isEmpty());
-                    }
-                }),
-                Duration.ofMinutes(4)));
+                            @Override
+                            public void check(
+                                    Cluster<ReplicatedMap<Instant, Boolean>> cluster,
+                                    Cluster.Member<ReplicatedMap<Instant, Boolean>> member) {
+                                assertTrue(member.job.isEmpty());
+                            }
+                        }),
+                        Duration.ofMinutes(4)));
         assertTrue(failure.getMessage().startsWith("the stored size grows"), failure::getMessage);
     }
 

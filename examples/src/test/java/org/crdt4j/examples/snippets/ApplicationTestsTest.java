@@ -70,7 +70,7 @@ class ApplicationTestsTest {
     }
 
     @Test
-    void presenceCrossesAHealedPartition_andExpires() throws InterruptedException {
+    void entryCrossesAHealedPartition_andExpires() throws InterruptedException {
         Duration limit = Duration.ofMinutes(1);
         try (Replica eu = open("eu");
                 Replica us = open("us");
@@ -81,17 +81,17 @@ class ApplicationTestsTest {
             assertTrue(third.awaitPeers(2, limit));
 
             network.cutOff(third.address());
-            eu.expiringMap("online").put("ann", "chat", Duration.ofMinutes(5));
+            eu.expiringMap("workers").put("eu-1", "idle", Duration.ofMinutes(5));
             assertTrue(us.await(eu.version(), limit));
-            assertEquals(0, asia.expiringMap("online").size());
+            assertEquals(0, asia.expiringMap("workers").size());
 
             network.healAll();
             assertTrue(asia.await(eu.version(), limit));
-            assertEquals(1, asia.expiringMap("online").size());
+            assertEquals(1, asia.expiringMap("workers").size());
 
             nanos.addAndGet(Duration.ofMinutes(6).toNanos());
             asia.expire();
-            assertEquals(0, asia.expiringMap("online").size());
+            assertEquals(0, asia.expiringMap("workers").size());
         }
     }
     // end

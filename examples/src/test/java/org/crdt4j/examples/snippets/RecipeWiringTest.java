@@ -123,7 +123,8 @@ final class RecipeWiringTest {
         DenyList denyList = new DenyList(replica, Clock.systemUTC(), Duration.ofMinutes(5));
 
         // Report success only when another pod has the revocation too.
-        node.confirm(1, Duration.ofSeconds(30), () -> denyList.revoke(tokenId, expires)).join();
+        node.confirm(1, Duration.ofSeconds(30), () -> denyList.revoke(tokenId, expires))
+                .join();
 
         boolean isValid = Instant.now().isBefore(expires) && !denyList.isRevoked(tokenId);
         // end
@@ -138,7 +139,8 @@ final class RecipeWiringTest {
         FeatureFlags flags = new FeatureFlags(replica, node::hasData);
 
         // An operator's request succeeds when another pod has the value too.
-        node.confirm(1, Duration.ofSeconds(30), () -> flags.set("new-checkout", "true")).join();
+        node.confirm(1, Duration.ofSeconds(30), () -> flags.set("new-checkout", "true"))
+                .join();
 
         boolean isNew = flags.isEnabled("new-checkout", false); // in each request
         // end

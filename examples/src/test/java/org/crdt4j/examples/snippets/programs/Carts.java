@@ -11,8 +11,8 @@ public class Carts {
                 Replica.builder("shop").timeToLive("cart/", Duration.ofDays(30)).open()) {
             // The cart is deleted 30 days after its last change.
             shop.counterMap("cart/ann").increment("tea", 2);
-            // The entry is removed after 10 minutes, unless it is renewed.
-            shop.expiringMap("online").put("ann", "here", Duration.ofMinutes(10));
+            // The entry is removed after 10 minutes, unless its worker renews it.
+            shop.expiringMap("workers").put("worker-1", "idle", Duration.ofMinutes(10));
 
             shop.expire(); // removes what is due; a node or a space calls this by itself
             System.out.println(shop.names().size() + " objects"); // prints 2 objects
