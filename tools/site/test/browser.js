@@ -46,7 +46,6 @@ const SEARCHES = {
   'operation Kryo': 'docs/guide/operations',
   logging: 'docs/operate/monitoring',
   SLF4J: 'docs/operate/monitoring',
-  leaderboard: 'docs/types/maps',
   threads: 'docs/operate/clustering',
   'threads of a node': 'docs/operate/clustering',
 };

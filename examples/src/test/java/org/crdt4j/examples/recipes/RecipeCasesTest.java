@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.examples.recipes.Leaderboard.Score;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
@@ -268,6 +269,19 @@ final class RecipeCasesTest {
         assertThrows(refusal, () -> new Leaderboard(one, clock, "game", 0, top -> {}));
         assertThrows(refusal, () -> new Leaderboard(one, clock, "game", 1, top -> {}).add("e", "ann", 1, tooLate));
         assertEquals(Set.of(), one.names());
+    }
+
+    @Test
+    void nameThatIsTooLong_isRefused_andDoesNotStopTheHeartbeats() {
+        Presence presence = new Presence(one, LEASE);
+        ServiceRegistry registry = new ServiceRegistry(one, clock, "billing", LEASE);
+        String name = "x".repeat(2_000_000);
+        assertThrows(LimitExceededException.class, () -> presence.connected(name, "tab"));
+        assertThrows(LimitExceededException.class, () -> registry.register(name, "host:1"));
+        presence.heartbeat();
+        registry.heartbeat();
+        assertEquals(Set.of(), presence.online());
+        assertEquals(Map.of(), registry.instances());
     }
 
     private static int requests(RateLimit limit, int count) {

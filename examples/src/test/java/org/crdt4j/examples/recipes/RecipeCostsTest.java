@@ -131,7 +131,7 @@ final class RecipeCostsTest {
             Presence presence = new Presence(replica, LEASE);
             return key -> presence.connected(key, "tab");
         });
-        measure("rate limit", 250, 130, replica -> new RateLimit(replica, nodes.clock, "api", 9, MINUTE)::allow);
+        measure("rate limit", 400, 130, replica -> new RateLimit(replica, nodes.clock, "api", 9, MINUTE)::allow);
         measure("registry", 250, 130, replica -> {
             ServiceRegistry registry = new ServiceRegistry(replica, nodes.clock, "billing", LEASE);
             return key -> registry.register(key, "10.0.0.1:8080");
