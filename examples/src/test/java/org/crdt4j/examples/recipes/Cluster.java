@@ -186,6 +186,9 @@ final class Cluster<J> {
         synchronise();
         peerOf(old).ifPresent(heir -> old.replica.succession().handOver(heir.replica.id()));
         synchronise();
+        if (starts % 4 == 0) { // so that some restarts read a snapshot, and journals stay short
+            old.replica.checkpoint();
+        }
         members.remove(pod).replica.close();
         note("shutdown");
         start(pod);
