@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.serve;
 
+import java.lang.System.Logger.Level;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -39,7 +40,7 @@ final class Webhook {
             if (answer.statusCode() == 200 && type.startsWith("application/json")) {
                 DocumentJson.write(answer.body(), draft);
             } else if (answer.statusCode() == 200 && type.startsWith("application/octet-stream")) {
-                applyWhole(answer.body(), draft);
+                applyWhole(name, answer.body(), draft);
             } else if (answer.statusCode() == 200) {
                 throw new IllegalStateException(
                         "the first content must be application/json or application/octet-stream");
@@ -49,11 +50,22 @@ final class Webhook {
         });
     }
 
-    /* Like Yjs, a document reads version 2 of the format as an empty update, and ignores the rest. */
-    private static void applyWhole(byte[] update, YDocument draft) {
-        draft.apply(update);
-        if (draft.isWaiting() || (update.length > 2 && update[0] == 0 && update[1] == 0)) {
+    /*
+     * A whole document may have edits that wait for a missing one, as they did at its server. Like Yjs, a document would read version 2 of
+     * the format as an empty update, and ignore the rest.
+     */
+    static void applyWhole(String name, byte[] update, YDocument draft) {
+        if (update.length > 2 && update[0] == 0 && update[1] == 0) {
             throw new IllegalStateException("the first content must be a whole document from Y.encodeStateAsUpdate");
+        }
+        draft.apply(update);
+        if (draft.isWaiting()) {
+            System.getLogger("org.crdt4j.server")
+                    .log(
+                            Level.WARNING,
+                            () -> "the first content of the document '" + name
+                                    + "' has edits that stay invisible, because they depend on missing ones. If content is"
+                                    + " missing, answer with the whole document from Y.encodeStateAsUpdate, and delete this one");
         }
     }
 
