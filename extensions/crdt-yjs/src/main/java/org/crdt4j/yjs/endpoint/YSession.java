@@ -265,17 +265,24 @@ public final class YSession implements AutoCloseable {
         if (room.backend.closeCode() != 0) {
             sender.closeWithRoom(room.backend.closeCode());
         } else if (author.access != YAccess.WRITE) {
-            if (isAnswer && hasNothingNew(update)) {
-                acknowledge(update, true);
-            } else {
-                deny(update, isAnswer, Messages.denied("this document is read-only"));
-            }
+            takeFromReader(update, isAnswer);
         } else if (room.backend.awaitsFirstContent()) {
             putOff(update, isAnswer);
         } else if (offlineEdits != null && offlineEdits.wouldBeOvertakenBy(update, room.document)) {
             acknowledgeWithNextAnswer(update, isAnswer);
         } else if (!applyIfThereIsRoom(update, isAnswer, author)) {
             deny(update, isAnswer, Objects.requireNonNull(shortage).denial());
+        }
+    }
+
+    /* A provider also sends the local copy of its page as an update, if that copy is read after the socket has opened. */
+    private void takeFromReader(byte[] update, boolean isAnswer) {
+        if (hasNothingNew(update)) {
+            acknowledge(update, isAnswer);
+        } else if (!room.backend.isLoaded()) {
+            putOff(update, isAnswer);
+        } else {
+            deny(update, isAnswer, Messages.denied("this document is read-only"));
         }
     }
 
@@ -355,16 +362,21 @@ public final class YSession implements AutoCloseable {
         dueAcknowledgements += isAnswer || !isCounted(update) ? 0 : 1;
     }
 
-    private boolean hasNothingNew(byte[] answer) {
-        if (answer.length > room.rooms.limits.metadataBytes()) {
+    /* A local copy may be as large as the document. If all of its items are known, only its deletions are decoded. */
+    private boolean hasNothingNew(byte[] update) {
+        int limit = room.rooms.limits.metadataBytes();
+        boolean isLargeCopy = update.length > limit
+                && room.document.read(present -> UpdateSize.of(update, present).inserted() == 0);
+        byte[] rest = isLargeCopy ? UpdateSize.deletionsOf(update) : update;
+        if (rest.length > limit) {
             return false;
         }
-        UpdateSize size = room.growth.sizeOf(answer);
+        UpdateSize size = room.growth.sizeOf(rest);
         if (!room.rooms.memory.take(size)) {
             return false;
         }
         try {
-            return !room.document.read(present -> present.isNews(answer));
+            return !room.document.read(present -> present.isNews(rest));
         } finally {
             room.rooms.memory.release(size);
         }

@@ -44,10 +44,12 @@ final class BadClientsTest {
         ann.say(7, 1, "{}");
         Browser reader = Browser.open(endpoint, "page", YAccess.READ);
         reader.isReady = false;
+        YDocument edit = new YDocument();
+        edit.text("notes").insert(0, "refused");
         for (int i = 0; i < 100; i++) {
             reader.session().receive(Messages.sync(Messages.STATE_VECTOR, new byte[] {0}));
             reader.session().receive(new byte[] {Messages.ASK_PRESENCE});
-            reader.session().receive(Messages.sync(Messages.UPDATE, new byte[] {0, 0}));
+            reader.session().receive(Messages.sync(Messages.UPDATE, edit.encode()));
         }
         assertEquals(0, reader.sent.size());
         reader.isReady = true;

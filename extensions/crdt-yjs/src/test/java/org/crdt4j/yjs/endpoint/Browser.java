@@ -116,6 +116,13 @@ final class Browser implements YConnection {
         session.receive(new ByteOutput().octet(Messages.PRESENCE).part(states).toBytes());
     }
 
+    /** Does what the provider does when y-indexeddb has read a local copy after the socket has opened. */
+    void load(YDocument copy) {
+        document.apply(copy.encode());
+        toServer.add(Messages.sync(Messages.UPDATE, copy.encode()));
+        talk();
+    }
+
     void type(String text) {
         document.text("notes").insert(document.text("notes").length(), text);
         talk();

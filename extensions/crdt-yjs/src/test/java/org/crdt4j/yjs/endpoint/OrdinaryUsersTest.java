@@ -15,6 +15,8 @@ import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteOutput;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What honest browsers do, however unusual, never ends their editing. */
 final class OrdinaryUsersTest {
@@ -86,6 +88,30 @@ final class OrdinaryUsersTest {
         ann.session().receive(Messages.sync(Messages.UPDATE, stored.encode()));
         assertTrue(ann.text().startsWith("offline"));
         assertEquals(List.of(), ann.denied);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 3_000_000})
+    void readerWhoseLocalCopyIsReadLate_isRefusedOnlyWhatItHasEdited(int length) {
+        YEndpoint<YAccess> byAccess = new YEndpoint<>(replica, (document, access) -> access);
+        Browser writer = Browser.open(byAccess, "page", YAccess.WRITE);
+        writer.type("x".repeat(length));
+        writer.document.text("notes").delete(0, 1);
+        writer.talk();
+        YDocument copy = new YDocument();
+        copy.apply(writer.document.encode());
+        Browser reader = Browser.open(byAccess, "page", YAccess.READ);
+
+        reader.load(copy);
+        assertEquals(List.of(), reader.denied);
+
+        copy.text("notes").delete(0, 1);
+        reader.load(copy);
+        assertEquals(List.of("this document is read-only"), reader.denied);
+        copy.text("notes").insert(0, "y");
+        reader.load(copy);
+        assertEquals(2, reader.denied.size());
+        assertEquals("x".repeat(length - 1), writer.text());
     }
 
     @Test
