@@ -35,6 +35,7 @@ final class Routes implements HttpRoutes {
     /* by path, then by method */
     private final Map<String, Map<String, Function<Handshake, Reply>>> guarded = Map.of(
             "api/document", Map.of("GET", this::read, "DELETE", this::delete),
+            "api/deletions", Map.of("DELETE", this::forgetDeletions),
             "api/access-changed", Map.of("POST", this::accessChanged),
             "metrics", Map.of("GET", this::metrics));
 
@@ -102,7 +103,13 @@ final class Routes implements HttpRoutes {
 
     /* The whole space goes, so that nothing of the document stays in the database, and the name can get first content again. */
     private Reply delete(Handshake request) {
+        editors.beforeDeletingSpace(nameIn(request));
         spaces.space(PREFIX + nameIn(request)).delete();
+        return DONE;
+    }
+
+    private Reply forgetDeletions(Handshake request) {
+        editors.forgetDeletions(nameIn(request));
         return DONE;
     }
 

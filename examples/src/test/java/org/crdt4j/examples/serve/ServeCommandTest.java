@@ -40,6 +40,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.crdt4j.examples.Main;
 import org.crdt4j.examples.console.Options;
 import org.crdt4j.jdbc.testing.PostgresCluster;
+import org.crdt4j.testing.Await;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.endpoint.YLimits;
 import org.junit.jupiter.api.AfterEach;
@@ -254,6 +255,31 @@ final class ServeCommandTest {
 
             server.destroy();
             assertTrue(server.waitFor(25, TimeUnit.SECONDS), "the server has waited for its database");
+        }
+    }
+
+    @Test
+    void lateCopyOfADeletedDocument_isRefused_untilTheRecordIsRemoved() throws Exception {
+        serve(Map.of(Secret.VARIABLE, SECRET), "--jdbc=jdbc:sqlite:" + folder.resolve("editors.db"));
+        YDocument copy = new YDocument();
+        copy.text("title").insert(0, "secret");
+        for (String name : List.of("recorded", "forgotten")) {
+            try (Page page = new Page(port, "/" + name)) {
+                page.edit(document -> document.apply(copy.encode()));
+                Await.until("the document is stored", () -> status("GET", "/api/document?name=" + name) == 200);
+            }
+            assertEquals(204, status("DELETE", "/api/document?name=" + name));
+        }
+        assertEquals(204, status("DELETE", "/api/deletions?name=forgotten"));
+        assertEquals(400, status("DELETE", "/api/deletions"));
+
+        try (Page refused = new Page(port, "/recorded");
+                Page admitted = new Page(port, "/forgotten")) {
+            refused.edit(document -> document.apply(copy.encode()));
+            admitted.edit(document -> document.apply(copy.encode()));
+            assertEquals(4410, refused.closeCode.get());
+            assertEquals(404, status("GET", "/api/document?name=recorded"));
+            Await.until("the copy is stored", () -> status("GET", "/api/document?name=forgotten") == 200);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.UpdateWriter;
 import org.crdt4j.yjs.wire.ValueSizes;
@@ -58,6 +59,11 @@ final class SizeReader {
 
     /** Passes over the first part of an update. Its deletions follow. */
     void readItems(ByteInput in) {
+        readItems(in, (id, end) -> {});
+    }
+
+    /** Does the same, and reports each client with the clock after its last item. */
+    void readItems(ByteInput in, ObjLongConsumer<Long> ends) {
         for (int sections = in.size(); sections > 0; sections--) {
             int count = in.count();
             client = in.number();
@@ -68,6 +74,7 @@ final class SizeReader {
             for (; count > 0; count--) {
                 readItem(in);
             }
+            ends.accept(client, clock);
         }
     }
 

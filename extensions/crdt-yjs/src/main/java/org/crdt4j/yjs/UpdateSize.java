@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs;
 
+import java.util.function.ObjLongConsumer;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.yjs.wire.ByteInput;
 
@@ -50,6 +51,11 @@ public record UpdateSize(int encoded, long decoded, long inserted, long split) {
         byte[] deletions = new byte[1 + in.remaining()]; // its first byte says that it has no items
         System.arraycopy(update, update.length - in.remaining(), deletions, 1, in.remaining());
         return deletions;
+    }
+
+    /** Reports each client that has items in an update, with the clock after its last one. It does not decode the items. */
+    public static void forEachClient(byte[] update, ObjLongConsumer<Long> action) {
+        new SizeReader(null).readItems(new ByteInput(update), action);
     }
 
     /** {@return by how much the document can grow} */

@@ -27,6 +27,14 @@ interface DocumentBackend {
     /** Returns how often the space around the document was deleted. */
     int deletions();
 
+    /** Returns what is recorded of the deleted documents of this name. This may wait for the store. */
+    DeletionRecord deletionRecord();
+
+    /** Returns whether a deletion can arrive before its record. */
+    default boolean mayGetRecordLate() {
+        return false;
+    }
+
     /** Returns the close code for the browsers once this backend can store nothing more; 0 until then. */
     int closeCode();
 

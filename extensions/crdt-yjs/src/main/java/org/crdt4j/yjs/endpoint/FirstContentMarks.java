@@ -31,9 +31,13 @@ final class FirstContentMarks {
 
     /** Returns the name of the mark for the edits that are in effect in a document. */
     static String nameOf(YDocument document) {
+        return PREFIX + digestOf(document.appliedEdits());
+    }
+
+    /** Returns the SHA-256 of some bytes in hexadecimal digits. */
+    static String digestOf(byte[] bytes) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(document.appliedEdits());
-            return PREFIX + HexFormat.of().formatHex(digest);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException missing) {
             throw new IllegalStateException("every Java platform has SHA-256", missing);
         }

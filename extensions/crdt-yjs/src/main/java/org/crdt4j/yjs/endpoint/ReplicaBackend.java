@@ -40,6 +40,16 @@ final class ReplicaBackend implements DocumentBackend {
     }
 
     @Override
+    public boolean mayGetRecordLate() {
+        return true;
+    }
+
+    @Override
+    public DeletionRecord deletionRecord() {
+        return new DeletionRecords.InReplica(replica).read(named.name());
+    }
+
+    @Override
     public int closeCode() {
         return 0;
     }

@@ -35,6 +35,8 @@ final class Room {
     private final Subscription changes;
     private final Subscription others;
 
+    private volatile OldCopies oldCopies;
+
     /* not 0 once the room has ended */
     private volatile int closeCode;
 
@@ -59,6 +61,12 @@ final class Room {
         this.changes =
                 backend.named().onChange(change -> changed(change.change())); // first, so that no deletion is missed
         this.document = rooms.configured(backend.named()).untilDeleted();
+        try {
+            this.oldCopies = readRecord();
+        } catch (RuntimeException failure) {
+            changes.close();
+            throw failure;
+        }
         backend.begin();
         this.growth = new Growth(document, rooms.limits, rooms.memory, backend::hasRoom);
         this.others = backend.onPresence(this::takeFromOthers);
@@ -74,6 +82,9 @@ final class Room {
     /** Adds a session, or returns null if the last one has just left. */
     @Nullable
     YSession enter(Function<Room, YSession> factory) {
+        if (oldCopies.lacksARecord() && backend.mayGetRecordLate()) {
+            oldCopies = readRecord();
+        }
         YSession session = factory.apply(this);
         lock.lock();
         try {
@@ -93,6 +104,15 @@ final class Room {
         return document.generation() > 0 || backend.deletions() > 0;
     }
 
+    private OldCopies readRecord() {
+        DeletionRecord record = followsADeletion() ? backend.deletionRecord() : DeletionRecord.EMPTY;
+        return new OldCopies(this, record, new DeletionRecord.Generation(backend.deletions(), document.generation()));
+    }
+
+    OldCopies oldCopies() {
+        return oldCopies;
+    }
+
     /** Returns whether this process has seen a client open the present document, after the last deletion. */
     boolean hasAdmitted(long client) {
         return rooms.newcomers.contains(newcomer(client));
@@ -106,7 +126,7 @@ final class Room {
         if (isKnown || session.hasCopy()) {
             renewals.browserReturned();
         }
-        if (followsADeletion() && session.isAdmitted()) {
+        if (oldCopies.lacksARecord() && session.isAdmitted()) {
             rooms.newcomers.add(newcomer(client));
         }
     }

@@ -33,6 +33,7 @@ final class Rooms {
 
     private final AtomicBoolean hasLoggedLargeAwareness = new AtomicBoolean();
     private final AtomicBoolean hasLoggedFullSocket = new AtomicBoolean();
+    private final AtomicBoolean hasLoggedOldCopy = new AtomicBoolean();
 
     Rooms(Function<String, DocumentBackend> backends, YLimits limits, LongSupplier nanoTime) {
         this.backends = backends;
@@ -140,6 +141,17 @@ final class Rooms {
                             + limits.documentsPerSocket()
                             + " documents on one socket. Raise the documentsPerSocket of YLimits"
                             + " (--max-per-socket). Further such refusals are not logged");
+        }
+    }
+
+    /** Logs the first page that is refused for the edits of a deleted document. */
+    void logOldCopy(String name) {
+        if (!hasLoggedOldCopy.getAndSet(true)) {
+            YSession.LOGGER.log(
+                    Level.INFO,
+                    () -> "a page is refused with code 4410, because it has edits of the deleted document '" + name
+                            + "'. It has to discard its local copy. If these edits are a template that each page applies,"
+                            + " give that template to the server as first content. Further such refusals are not logged");
         }
     }
 

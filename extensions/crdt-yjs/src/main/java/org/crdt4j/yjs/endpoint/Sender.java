@@ -195,6 +195,20 @@ final class Sender {
         });
     }
 
+    /**
+     * Answers a state vector when the document is loaded, and admits the browser. One with a copy of a deleted document is closed then.
+     *
+     * @param asks whether to ask for the edits of the browser too
+     * @param isUrgent whether to send although the connection is not ready
+     */
+    void answer(byte[] stateVector, boolean asks, boolean isUrgent) {
+        sendWithBacklog(isUrgent, missing -> {
+            isAdmitted = true;
+            missing.request = stateVector;
+            missing.asks |= asks;
+        });
+    }
+
     /** Asks the browser for the edits that the server lacks. */
     void askForEdits() {
         execute(this::ask);
@@ -267,9 +281,13 @@ final class Sender {
         if (missing == null || isCatchingUp || !room.backend.isLoaded() || !(isUrgent || isReady())) {
             return;
         }
+        byte[] request = missing.request;
+        if (request != null && room.oldCopies().recognisesStateVector(request)) {
+            closeOldCopy();
+            return;
+        }
         backlog = null;
         isCatchingUp = true;
-        byte[] request = missing.request;
         Map<Long, Integer> clocks = missing.clocks;
         byte[] answer = request == null ? null : room.document.read(document -> document.updateSince(request));
         byte[] update = clocks == null
@@ -352,6 +370,12 @@ final class Sender {
                 closeConnection(YSession.RECONNECT, "the document is loaded again");
             }
         });
+    }
+
+    /** Closes the connection of a browser that has edits of a deleted document. */
+    void closeOldCopy() {
+        room.rooms.logOldCopy(room.name);
+        close(YSession.DELETED, "the document was deleted");
     }
 
     private void finish(Runnable last) {

@@ -24,6 +24,7 @@ final class SpaceBackend implements DocumentBackend {
     private final SignalledPresence presence;
     private final Supplier<Subscription> signals;
     private final @Nullable Supplier<FirstContent.Request> askForContent;
+    private final Supplier<DeletionRecord> storedRecord;
 
     /* This is set within the constructor of the room. */
     private FirstContent.@Nullable Request firstContent;
@@ -32,8 +33,10 @@ final class SpaceBackend implements DocumentBackend {
     SpaceBackend(
             Seats.Seat seat,
             @Nullable Supplier<FirstContent.Request> askForContent,
+            Supplier<DeletionRecord> storedRecord,
             SignalledPresence presence,
             Supplier<Subscription> signals) {
+        this.storedRecord = storedRecord;
         this.askForContent = askForContent;
         this.seat = seat;
         this.named = ReplicatedYDocument.of(seat.replica(), OBJECT);
@@ -73,6 +76,11 @@ final class SpaceBackend implements DocumentBackend {
     @Override
     public int deletions() {
         return seat.generation();
+    }
+
+    @Override
+    public DeletionRecord deletionRecord() {
+        return storedRecord.get();
     }
 
     @Override

@@ -3,10 +3,8 @@ package org.crdt4j.yjs.endpoint;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
@@ -59,7 +57,7 @@ public final class YSession implements AutoCloseable {
     /* The fields below belong to the queue that handles the browser's messages: this one, or that of the DocumentConnection. */
     private final SerialQueue received = SerialQueue.direct();
 
-    /* False until it is known that the browser has no copy of a deleted document of this name. */
+    /* After a deletion, this is false until the browser has sent its state vector. */
     private boolean isAdmitted;
     private boolean hasAsked;
     private boolean hasCopy;
@@ -223,10 +221,11 @@ public final class YSession implements AutoCloseable {
         if (stateVector.length > room.rooms.limits.metadataBytes()) {
             throw new LimitExceededException("a state vector of " + stateVector.length + " bytes");
         }
-        if (!isAdmitted && !admit(Messages.clocksOf(stateVector).keySet())) {
+        if (!isAdmitted && room.oldCopies().suspects(stateVector)) {
             sender.close(DELETED, "the document was deleted");
             return;
         }
+        isAdmitted = true;
         boolean isUrgent = !hasAsked && protocol == Protocol.Y_WEBSOCKET;
         if (!hasAsked && !hasAnswered && stateVector.length > 1 && stateVector.length <= LONGEST_KEPT_REQUEST) {
             offlineEdits = new OfflineEdits(stateVector);
@@ -238,21 +237,7 @@ public final class YSession implements AutoCloseable {
         hasCopy = stateVector.length > 1;
         dueAcknowledgements = 1; // as the provider sets its count of unsynchronised changes
         countsFrom = protocol == Protocol.HOCUSPOCUS && stateVector.length <= LONGEST_KEPT_REQUEST ? stateVector : null;
-        sender.sendWithBacklog(isUrgent, backlog -> {
-            backlog.request = stateVector;
-            backlog.asks |= asks;
-        });
-    }
-
-    /* A copy of the present document shares a client with it, or has only edits of newcomers; a copy of a deleted one does not. */
-    private boolean admit(Set<Long> clients) {
-        Set<Long> known =
-                Messages.clocksOf(room.document.read(YDocument::stateVector)).keySet();
-        isAdmitted = clients.stream().allMatch(room::hasAdmitted) || !Collections.disjoint(clients, known);
-        if (isAdmitted) {
-            sender.admit();
-        }
-        return isAdmitted;
+        sender.answer(stateVector, asks, isUrgent);
     }
 
     private void update(byte[] update, boolean isAnswer) {
@@ -264,6 +249,8 @@ public final class YSession implements AutoCloseable {
         }
         if (room.backend.closeCode() != 0) {
             sender.closeWithRoom(room.backend.closeCode());
+        } else if (room.oldCopies().recognisesUpdate(update)) {
+            takeOldCopy(update, isAnswer);
         } else if (author.access != YAccess.WRITE) {
             takeFromReader(update, isAnswer);
         } else if (room.backend.awaitsFirstContent()) {
@@ -272,6 +259,15 @@ public final class YSession implements AutoCloseable {
             acknowledgeWithNextAnswer(update, isAnswer);
         } else if (!applyIfThereIsRoom(update, isAnswer, author)) {
             deny(update, isAnswer, Objects.requireNonNull(shortage).denial());
+        }
+    }
+
+    /* The first content may turn out to have the same edits, and it may have arrived since the last check. */
+    private void takeOldCopy(byte[] update, boolean isAnswer) {
+        if (room.backend.isLoaded() && room.oldCopies().recognisesUpdate(update)) {
+            sender.closeOldCopy();
+        } else {
+            putOff(update, isAnswer);
         }
     }
 

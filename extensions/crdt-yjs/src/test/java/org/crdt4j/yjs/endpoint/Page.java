@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.crdt4j.faults.Line;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
@@ -44,6 +45,12 @@ final class Page implements SocketConnection {
     private YEditors editors;
 
     Page(YEditors editors, String name, String token) {
+        this(editors, name, token, unused -> {});
+    }
+
+    /** Creates a page that changes its document before it connects. */
+    Page(YEditors editors, String name, String token, Consumer<YDocument> preparation) {
+        preparation.accept(document);
         this.name = name;
         this.token = token;
         document.onChange(change -> {
@@ -108,6 +115,14 @@ final class Page implements SocketConnection {
 
     void sendCustom(int kind, String text) {
         session.receive(message(kind).string(text).toBytes());
+    }
+
+    /** Applies a local copy or a template while the page is connected. The provider sends that like an edit. */
+    Page load(byte[] update) {
+        document.apply(update);
+        unsynced++;
+        sync(Messages.UPDATE, update);
+        return this;
     }
 
     void type(String text) {

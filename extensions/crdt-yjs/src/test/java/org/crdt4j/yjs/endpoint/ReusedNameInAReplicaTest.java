@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.yjs.ReplicatedYDocument;
+import org.junit.jupiter.api.Test;
+
+/** The documents are objects of two replicas. */
+final class ReusedNameInAReplicaTest extends ReusedNameCases {
+
+    private final List<Replica> replicas = new ArrayList<>();
+
+    @Override
+    YEditors.Builder process() {
+        Replica replica = Replica.builder("node-" + replicas.size())
+                .type(ReplicatedYDocument.type())
+                .open();
+        replicas.add(replica);
+        return YEditors.builder(replica);
+    }
+
+    @Override
+    void settle() {
+        for (Replica from : replicas) {
+            replicas.forEach(to -> from.deltasSince(to.version()).forEach(to::receive));
+        }
+    }
+
+    @Override
+    void deleteWithoutARecord() {
+        ReplicatedYDocument.of(replicas.get(0), "doc/" + NAME).delete();
+        settle();
+    }
+
+    @Override
+    void closeProcesses() {
+        replicas.forEach(Replica::close);
+    }
+
+    @Test
+    void concurrentDeletions_refuseWhatEitherNodeHad_andTheNextOneJoinsTheirRecords() {
+        dublin.document(NAME).apply(template(1));
+        madrid.document(NAME).apply(template(2));
+        madrid.document(NAME).delete();
+        delete();
+        assertRefusedInBothOrders(template(1));
+        assertRefusedInBothOrders(template(2));
+
+        copyAfterTyping("next");
+        delete();
+
+        assertRefusedInBothOrders(template(2));
+        assertEquals(1, replicas.get(1).set("yjs-deleted/1/doc/notes").size());
+    }
+
+    @Test
+    void deletingADocumentThatDoesNotExist_leavesNoRecord() {
+        delete();
+
+        assertEquals(Set.of(), replicas.get(0).names());
+    }
+}
