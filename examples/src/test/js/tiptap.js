@@ -25,7 +25,11 @@ window.editor = new Editor({
   extensions: [Document, Paragraph, Text, Collaboration.configure({ document: ydoc })]
 })
 
-// The page "Collaborative editors" shows the next two blocks.
+// The page "Collaborative editors" shows the next three blocks.
+const discard = Object.assign(document.createElement('button'), { textContent: 'Discard my copy' })
+discard.onclick = () => copy.clearData().then(() => location.reload())
+provider.on('close', ({ event }) => { if (event.reason === 'the document was deleted') document.body.append(discard) })
+
 const notice = document.body.appendChild(document.createElement('p'))
 notice.style.cssText = 'position: fixed; bottom: 0; background: white'
 provider.on('stateless', ({ payload }) => {
@@ -33,11 +37,15 @@ provider.on('stateless', ({ payload }) => {
   const { reason, detail } = JSON.parse(payload)
   notice.textContent = `Not saved: ${detail ?? reason}`
 })
-provider.on('unsyncedChanges', () => { if (!provider.hasUnsyncedChanges) notice.textContent = '' })
+const readOnly = 'This document is read-only, so edits are not saved.'
+provider.on('unsyncedChanges', () => {
+  if (!provider.hasUnsyncedChanges && provider.authorizedScope !== 'readonly') notice.textContent = ''
+})
 provider.on('authenticated', () => {
   const mayWrite = provider.authorizedScope !== 'readonly'
   editor.setEditable(mayWrite)
-  if (!mayWrite) notice.textContent = 'This document is read-only, so edits are not saved.'
+  if (!mayWrite) notice.textContent = readOnly
+  else if (notice.textContent === readOnly) notice.textContent = ''
   else if (!provider.synced) notice.textContent ||= 'Loading'
 })
 provider.on('authenticationFailed', ({ reason }) => { notice.textContent = `Not saved: ${reason}` })
@@ -49,5 +57,5 @@ function saveAgain () {
   provider.forceSync()
 }
 
-// This line is for TiptapInBrowserTest.
-Object.assign(window, { notice, saveAgain })
+// This line is for the tests.
+Object.assign(window, { discard, notice, saveAgain, ydoc })

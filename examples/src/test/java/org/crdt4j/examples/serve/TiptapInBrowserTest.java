@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tiptap, the provider of Hocuspocus and y-indexeddb in headless Chromium, against {@code crdt serve editors} in a process of its own. */
 @Tag("browser")
@@ -59,8 +61,9 @@ final class TiptapInBrowserTest {
         }
     }
 
-    @Test
-    void serverThatIsKilledWhileTwoPagesType_losesNothing() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void serverThatIsKilledOrStoppedWhileTwoPagesType_losesNothing(boolean isKilled) throws Exception {
         startApplication(Files.readString(PageBundles.build("tiptap.js").resolve("bundle.js")));
         importPage();
         startServer();
@@ -75,7 +78,12 @@ final class TiptapInBrowserTest {
         String annsSaved = "<paragraph>" + upper;
         String bobsSaved = "<paragraph>" + lower;
         type(3);
-        server.destroyForcibly().waitFor();
+        if (isKilled) {
+            server.destroyForcibly();
+        } else {
+            server.destroy();
+        }
+        server.waitFor();
         String stored = stored(); // before the pages can send anything again
         assertEquals(List.of(true, true), List.of(stored.contains(annsSaved), stored.contains(bobsSaved)), stored);
 

@@ -16,14 +16,15 @@ final class PageScriptsTest {
 
     @Test
     void eachBlock_isInAScript() throws IOException {
-        String scripts =
-                Files.readString(Path.of("src/test/js/editor.js")) + Files.readString(Path.of("src/test/js/tiptap.js"));
+        String scripts = Files.readString(Path.of("src/test/js/editor.js"))
+                + Files.readString(Path.of("src/test/js/tiptap.js"))
+                + Files.readString(Path.of("src/test/js/tiptap-websocket.js"));
         List<String> blocks = Pattern.compile("```js\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Path.of("../docs/extensions/yjs/README.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();
-        assertEquals(3, blocks.size());
+        assertEquals(5, blocks.size());
         blocks.forEach(block -> assertTrue(scripts.contains(block), block));
     }
 }
