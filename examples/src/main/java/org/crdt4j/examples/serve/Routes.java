@@ -103,7 +103,6 @@ final class Routes implements HttpRoutes {
 
     /* The whole space goes, so that nothing of the document stays in the database, and the name can get first content again. */
     private Reply delete(Handshake request) {
-        editors.beforeDeletingSpace(nameIn(request));
         spaces.space(PREFIX + nameIn(request)).delete();
         return DONE;
     }

@@ -140,7 +140,6 @@ final class LocalCopyInBrowserTest {
 
     @Test
     void documentThatStartsAgainFromItsRow_getsNoOldText() throws Exception {
-        server.editors().beforeDeletingSpace("notes");
         spaces.space("doc/notes").delete();
         row = "row";
         returnAndDiscardTheCopy();

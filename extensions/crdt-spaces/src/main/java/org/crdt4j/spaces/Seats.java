@@ -81,6 +81,11 @@ public final class Seats {
         });
     }
 
+    /** Calls a listener with the name of each space that this process is about to delete. It may block, and what it throws fails the deletion. */
+    public Subscription beforeDeletion(Consumer<String> listener) {
+        return host.beforeDeletion(listener);
+    }
+
     /** Sends at most {@link #MAX_SIGNAL_BYTES} to the other instances on the same store. They are never stored, and may get lost. */
     public void signal(String space, byte[] data) {
         ByteBuffer signal = ByteBuffer.allocate(HEADER_BYTES + data.length);

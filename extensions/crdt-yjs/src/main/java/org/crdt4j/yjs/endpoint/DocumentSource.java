@@ -15,9 +15,6 @@ interface DocumentSource {
 
     ReplicatedYDocument document(String name);
 
-    /** Records what a document has before its space is deleted, if it has a space. */
-    default void beforeDeletingSpace(String name) {}
-
     /** Removes the record of the deleted documents of a name. */
     void forgetDeletions(String name);
 

@@ -12,7 +12,6 @@ final class ReusedNameOfASpaceTest extends ReusedNameInSpacesTest {
 
     @Override
     void delete() {
-        dublin.beforeDeletingSpace(NAME);
         first().space(SPACE).delete();
         settle();
     }
