@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -56,14 +57,23 @@ class EndpointsConfiguration {
 
     /*
      * Unlike ConditionalOnProperty, this accepts a placeholder that has no value yet during ahead-of-time processing. An empty path means
-     * that there is no socket, except during that processing, since the path may then be set where the application runs.
+     * that there is no socket, except during that processing, since the path may then be set where the application runs. Without servlets no
+     * path opens a socket, and each has always given the application the bean of the endpoint.
      */
     private static boolean hasPath(ConditionContext context, String property) {
         String path = Binder.get(context.getEnvironment())
                 .bind(property, String.class)
                 .orElse("false");
         return !path.equalsIgnoreCase("false")
-                && (!path.isBlank() || SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING));
+                && (!path.isBlank()
+                        || !hasServlets(context)
+                        || SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING));
+    }
+
+    /* This test needs no class of Spring's web module, which the application may lack. */
+    private static boolean hasServlets(ConditionContext context) {
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        return beans != null && beans.getRegisteredScope("session") != null;
     }
 
     @Configuration(proxyBeanMethods = false)

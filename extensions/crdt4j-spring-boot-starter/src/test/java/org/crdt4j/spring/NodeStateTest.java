@@ -11,6 +11,7 @@ import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.CapturedLog;
+import org.crdt4j.yjs.endpoint.YEditors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,13 @@ final class NodeStateTest {
     void nodeOfTheApplication_startsUnderLazyInitialization() {
         Application.start(OwnNode.class, "spring.main.lazy-initialization=true").close();
         assertTrue(OwnNode.hasStarted);
+    }
+
+    @Test
+    void emptyPathWithoutServlets_stillGivesTheBeanOfTheEndpoint() {
+        try (var application = Application.start(EndpointsTest.Editing.class, "crdt4j.editors.path=")) {
+            assertEquals(1, application.getBeanNamesForType(YEditors.class).length);
+        }
     }
 
     @Test
