@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -79,6 +80,7 @@ final class Disk {
 
         private final List<Store.Listener> listeners = new ArrayList<>();
         private final List<Store.Lease> leases = new ArrayList<>();
+        private final Set<Long> unreleased = new HashSet<>();
         private final String process;
         private final Agenda.Lane news;
         private boolean isKilled;
@@ -143,7 +145,13 @@ final class Disk {
             MemoryStore giver = store;
             giverOfLastLease = giver;
             leases.add(lease);
+            // A long pause lets a lease expire by the clock, and a process that starts then takes its identity.
+            users.forEach(user -> user.hasLostALease |= user != this && user.unreleased.remove(lease.identity()));
+            unreleased.add(lease.identity());
             return proxy(Store.Lease.class, (proxy, method, arguments) -> {
+                if (method.getName().equals("release")) {
+                    unreleased.remove(lease.identity());
+                }
                 if (method.getName().equals("identity")) {
                     return lease.identity();
                 } else if (method.getName().equals("append") && giver != store && !isKilled && !isCut) {
