@@ -115,7 +115,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
      */
     @Override
     public Long value() {
-        return Exact.toLong(bigValue());
+        return Exact.toCount(bigValue(), "bigValue()");
     }
 
     /**

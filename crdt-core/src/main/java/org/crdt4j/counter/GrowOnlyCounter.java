@@ -98,7 +98,7 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
     @Override
     public Long value() {
         long sum = counts.all().smallSum(0);
-        return sum >= 0 ? sum : Exact.toLong(bigValue());
+        return sum >= 0 ? sum : Exact.toCount(bigValue(), "bigValue()");
     }
 
     /**

@@ -13,6 +13,14 @@ public final class Exact {
         return fitting(number, Long.SIZE, "long");
     }
 
+    /** Returns the value of a counter as a {@code long}. The exception names the method that has no such limit. */
+    public static long toCount(BigInteger count, String unlimitedMethod) {
+        if (count.bitLength() >= Long.SIZE) {
+            throw new ArithmeticException("the count does not fit into a long: read it with " + unlimitedMethod);
+        }
+        return count.longValue();
+    }
+
     /** Returns a number as an {@code int}. */
     public static int toInt(BigInteger number) {
         return (int) fitting(number, Integer.SIZE, "int");
