@@ -5,12 +5,14 @@ import { execSync } from 'node:child_process';
 import { after, test } from 'node:test';
 import { chromium } from 'playwright-core';
 import { filesBelow, repository, target } from '../files.js';
+import { MOVED } from '../moved.js';
 import { OLDER_RELEASES } from '../pages.js';
 import { serve } from '../serve.js';
 
 const SCREENS = { desktop: { width: 1366, height: 900 }, phone: { width: 390, height: 844 } };
 const PAGES = { readme: '', manual: 'docs/', tutorial: 'docs/tutorial.html', types: 'docs/types/', engines: 'docs/guide/engines.html',
-  operations: 'docs/guide/operations.html#with-your-own-kryo', changelog: 'CHANGELOG.html#110', presence: 'docs/recipes/presence.html' };
+  operations: 'docs/guide/operations.html#with-your-own-kryo', changelog: 'CHANGELOG.html#110', presence: 'docs/recipes/presence.html',
+  performance: 'docs/reference/performance.html' };
 // What newcomers search for, and the page that has to be among the first four results.
 const SEARCHES = {
   'getting started': 'docs/tutorial',
@@ -127,6 +129,17 @@ visit('desktop', 'the words of newcomers find their pages, and never that of old
   for (const words of ['Kryo', 'upgrading from older releases']) {
     assert.ok(!(await search(page, words)).includes(OLDER_RELEASES.replace('.md', '')), words);
   }
+});
+
+visit('desktop', 'the old address of a moved page leads to its content', async page => {
+  for (const [old, now] of Object.entries(MOVED)) {
+    await page.goto(url + old);
+    await page.waitForURL(url + now);
+    await page.waitForSelector(`#${now.split('#')[1]}`);
+  }
+  await page.goto(`${url}docs/reference/configuration.html#codec`);
+  await page.waitForURL(`${url}docs/reference/limits.html#codec`);
+  await page.waitForSelector('h2#codec');
 });
 
 visit('desktop', 'the table of all types fits, and its classes lead to their Javadoc', async (page, screenshot) => {

@@ -14,6 +14,7 @@
  * <p>An instance is a handle of one named object. It holds no data, keeps no space or shard loaded, and need not be
  * closed. It uses the clock of the replica. A read-only view, such as a past version of a space, has no clock: it shows
  * all that the upkeep has not dropped, and nothing in it is overdue.
+ * <p>The reasons for the design are in docs/internals/design/events.md.
  */
 @NullMarked
 package org.crdt4j.events;

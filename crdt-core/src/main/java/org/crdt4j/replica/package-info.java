@@ -36,6 +36,7 @@
  * <p>The types themselves are in {@link org.crdt4j.counter}, {@link org.crdt4j.set}, {@link org.crdt4j.register}, {@link org.crdt4j.flag},
  * {@link org.crdt4j.map}, {@link org.crdt4j.document}, {@link org.crdt4j.sequence}, {@link org.crdt4j.log}, {@link org.crdt4j.tree},
  * {@link org.crdt4j.sketch} and {@link org.crdt4j.op}. Their pages define the outcome of concurrent changes.
+ * <p>The reasons for the design are in docs/internals/design/replica.md.
  */
 @NullMarked
 package org.crdt4j.replica;

@@ -79,7 +79,7 @@ public final class SerialForm implements Serializable {
             Class<?> expected, short mark, IntSupplier sizes, IntFunction<byte[]> bytes, Supplier<Object> nextValue) {
         if (mark != KRYO_MARK) {
             throw new CorruptDataException("these bytes were not written by the Kryo serializer of crdt4j;"
-                    + " if Kryo wrote them with crdt4j 0.5.0 or earlier, see docs/operate/upgrade.md");
+                    + " if Kryo wrote them with crdt4j 0.5.0 or earlier, see docs/reference/compatibility.md");
         }
         int length = sizes.getAsInt();
         int count = sizes.getAsInt();

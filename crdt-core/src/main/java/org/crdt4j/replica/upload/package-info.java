@@ -20,6 +20,7 @@
  *   <li>A part ends only between events. If those are no longer known, all goes in one part if it fits, at the price of its progress.
  *   <li>An event number belongs to one object. The change index relies on that to find what a peer lacks.
  * </ul>
+ * <p>The reasons for the design are in docs/internals/design/upload-rules.md.
  */
 @NullMarked
 package org.crdt4j.replica.upload;

@@ -19,6 +19,8 @@
  * compares with them, so that lost changes are detected. {@link org.crdt4j.net.node.GossipNode#members()} returns the members of the
  * cluster, {@link org.crdt4j.net.node.GossipNode#stats()} what was sent and refused. Without TLS or a shared secret it listens on the
  * loopback interface only.
+ *
+ * <p>The reasons for the design are in docs/internals/design/network.md.
  */
 @NullMarked
 package org.crdt4j.net.node;

@@ -25,7 +25,7 @@ import org.crdt4j.net.node.NodeTimers;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/configuration.md and limits.md list every setting, with its default if that is a number. */
+/** docs/reference/limits.md lists every setting, with its default if that is a number. */
 final class ConfigurationPageTest {
 
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
@@ -89,19 +89,19 @@ final class ConfigurationPageTest {
     void everySetting_isOnThePage() throws IOException {
         assertEquals(
                 settings(ReplicaBuilder.class),
-                new TreeSet<>(rows("configuration.md", "| `Replica.builder").keySet()));
+                new TreeSet<>(rows("limits.md", "| `Replica.builder").keySet()));
         assertEquals(
                 settings(Codec.Builder.class),
-                new TreeSet<>(rows("configuration.md", "| `Codec.builder").keySet()));
+                new TreeSet<>(rows("limits.md", "| `Codec.builder").keySet()));
         assertEquals(
                 settings(GossipNode.Builder.class),
-                new TreeSet<>(rows("configuration.md", "| `GossipNode.builder").keySet()));
+                new TreeSet<>(rows("limits.md", "| `GossipNode.builder").keySet()));
     }
 
     @Test
     void everyDefault_isThatOfTheCode() throws IOException, ReflectiveOperationException {
         assertEquals(defaults(Limits.defaults()), rows("limits.md", "## Data"));
-        assertEquals(defaults(NodeTimers.standard()), rows("configuration.md", "| `NodeTimers`"));
+        assertEquals(defaults(NodeTimers.standard()), rows("limits.md", "| `NodeTimers`"));
         assertEquals(defaults(NodeLimits.standard()), rows("limits.md", "## Nodes"));
     }
 }

@@ -14,6 +14,8 @@
  *       second way of recovery is needed. The price is that the other documents on a shared socket reconnect too.
  *   <li>The codes from 4400 end a connection for good. They are for refused users, deleted documents, and invalid messages.
  * </ul>
+ *
+ * <p>The reasons for the design are in docs/internals/design/integrations.md.
  */
 @NullMarked
 package org.crdt4j.yjs.endpoint;
