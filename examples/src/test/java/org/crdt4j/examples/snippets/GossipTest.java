@@ -40,7 +40,7 @@ final class GossipTest {
         try (Replica replica = Replica.builder("eu").open();
                 GossipNode node = GossipNode.builder(replica)
                         .listen("127.0.0.1", 0)
-                        .seeds(seed)
+                        .seeds(seed) // such as "10.0.0.1:7400"; the first node needs none
                         .start()) {
             node.awaitData(Duration.ofSeconds(10)); // true when it has the data of the cluster
             replica.counter("visits").increment(); // does not wait for the network
