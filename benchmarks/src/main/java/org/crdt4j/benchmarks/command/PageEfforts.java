@@ -31,6 +31,8 @@ final class PageEfforts {
             case PLAIN, RECEIVED -> measure == Measure.RECEIVED_TEXT ? 8 : 4;
             case WORKLOADS, CACHE -> isPlain ? 2 : 3;
             case OPERATIONS -> isPlain ? 2 : 4;
+            // The setup of 100,000 entries warms the code up too, so that a short warm-up would favour that size.
+            case EVENTS -> 15;
             default -> isPlain ? 2 : 6;
         };
     }

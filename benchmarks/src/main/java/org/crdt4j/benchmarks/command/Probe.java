@@ -83,7 +83,7 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     static final Probe WRITES = new Probe("the processor time of writes", WritesProbe.class.getName(), List.of(), 80);
 
     /** Texts and a tree beside those of Loro and Yjs. */
-    static final Probe DOCUMENTS = new Probe("texts and trees", DocumentsProbe.class.getName(), List.of(), 120);
+    static final Probe DOCUMENTS = new Probe("texts and trees", DocumentsProbe.class.getName(), List.of(), 320);
 
     /** The upkeep of a fleet, and the first read of a feed. */
     static final Probe UPKEEP = new Probe("upkeep and first reads", UpkeepProbe.class.getName(), List.of(), 50);
@@ -147,7 +147,7 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
 
     /** Two members of one library. */
     static Probe members(String contender) {
-        return new Probe("two members", MembersProbe.class.getName(), List.of(contender), 45);
+        return new Probe("two members", MembersProbe.class.getName(), List.of(contender), 100);
     }
 
     /** The slowest requests at the nodes of one library. */

@@ -35,6 +35,11 @@ public final class DocumentsProbe {
      */
     record Extent(List<String> sessions, int moves, Duration warmUp, Duration turn, int turns) {}
 
+    /** A job of this library, and the name that {@code rivals.js} has for it. */
+    private record Job(Measure measure, Runnable ours, String name) {}
+
+    private record Place(Measure measure, String library) {}
+
     private final JsonArray entries = new JsonArray();
     private final Rivals rivals;
     private final Extent extent;
@@ -47,7 +52,7 @@ public final class DocumentsProbe {
     /** Runs the program. Its argument is the file to write. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Extent extent = new Extent(
-                List.of(Recording.PAPER, Recording.PROGRAM), 100_000, Duration.ofSeconds(2), Duration.ofMillis(400), 3);
+                List.of(Recording.PAPER, Recording.PROGRAM), 100_000, Duration.ofSeconds(8), Duration.ofMillis(400), 5);
         try (WorkingDirectory directory = new WorkingDirectory("crdt-documents")) {
             Files.writeString(Path.of(arguments[0]), new Gson().toJson(measure(directory.path(), extent)));
         }
@@ -72,15 +77,13 @@ public final class DocumentsProbe {
         for (String library : libraries) {
             entries.add(Results.entry(Measure.SESSION_BYTES, size, library, rivals.save(library, "text", session)));
         }
-        compare(Measure.SESSION_REPLAY, size, () -> OurDocuments.replay(session), libraries, "replay");
-        compare(Measure.SESSION_EVENTS, size, () -> OurDocuments.replayAsEvents(session), libraries, "replayAsEvents");
-        compare(Measure.SESSION_LOAD, size, () -> OurDocuments.load(saved, session), libraries, "load");
         compare(
-                Measure.SESSION_MERGE,
                 size,
-                () -> OurDocuments.loadAndMerge(saved, session),
                 libraries,
-                "loadAndMerge");
+                new Job(Measure.SESSION_REPLAY, () -> OurDocuments.replay(session), "replay"),
+                new Job(Measure.SESSION_EVENTS, () -> OurDocuments.replayAsEvents(session), "replayAsEvents"),
+                new Job(Measure.SESSION_LOAD, () -> OurDocuments.load(saved, session), "load"),
+                new Job(Measure.SESSION_MERGE, () -> OurDocuments.loadAndMerge(saved, session), "loadAndMerge"));
     }
 
     private void tree(TreeMoves moves) throws IOException {
@@ -88,21 +91,27 @@ public final class DocumentsProbe {
         byte[] saved = OurDocuments.saveTree(moves);
         entries.add(Results.entry(Measure.MOVED_TREE_BYTES, size, OURS, saved.length));
         entries.add(Results.entry(Measure.MOVED_TREE_BYTES, size, LORO, rivals.save(LORO, "tree", moves)));
-        compare(Measure.MOVED_TREE_LOAD, size, () -> OurDocuments.loadTree(saved, moves), List.of(LORO), "load");
+        compare(
+                size,
+                List.of(LORO),
+                new Job(Measure.MOVED_TREE_LOAD, () -> OurDocuments.loadTree(saved, moves), "load"));
     }
 
-    private void compare(Measure measure, int size, Runnable ours, List<String> libraries, String job)
-            throws IOException {
-        Map<String, Work> works = new LinkedHashMap<>();
-        works.put(OURS, OurDocuments.timed(ours));
-        libraries.forEach(library -> works.put(library, rivals.work(library, job)));
-        Map<String, Long> best = new LinkedHashMap<>();
+    /* Each turn has all jobs. They share most of their code, so a job that had its turns first would pay for the compiler alone. */
+    private void compare(int size, List<String> libraries, Job... jobs) throws IOException {
+        Map<Place, Work> works = new LinkedHashMap<>();
+        for (Job job : jobs) {
+            works.put(new Place(job.measure(), OURS), OurDocuments.timed(job.ours()));
+            libraries.forEach(
+                    library -> works.put(new Place(job.measure(), library), rivals.work(library, job.name())));
+        }
+        Map<Place, Long> best = new LinkedHashMap<>();
         for (int turn = 0; turn <= extent.turns(); turn++) {
-            for (Map.Entry<String, Work> work : works.entrySet()) {
+            for (Map.Entry<Place, Work> work : works.entrySet()) {
                 long time = work.getValue().repeatFor(turn == 0 ? extent.warmUp() : extent.turn());
                 best.merge(work.getKey(), time, Math::min);
             }
         }
-        best.forEach((library, time) -> entries.add(Results.time(measure, size, library, time)));
+        best.forEach((place, time) -> entries.add(Results.time(place.measure(), size, place.library(), time)));
     }
 }

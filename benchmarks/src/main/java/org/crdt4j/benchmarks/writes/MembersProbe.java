@@ -9,8 +9,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,11 @@ public final class MembersProbe {
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int RATE = 1_000;
+    private static final List<Row> ROWS = List.of(
+            new Row(Measure.MEMBERS_PUT, 0),
+            new Row(Measure.MEMBERS_PUT, RATE),
+            new Row(Measure.MEMBERS_INCREMENT, 0),
+            new Row(Measure.MEMBERS_INCREMENT, RATE));
 
     enum Contender {
         OURS,
@@ -35,12 +41,14 @@ public final class MembersProbe {
     /**
      * How much is measured.
      *
-     * @param warmUp the writes of each kind that do not count
+     * @param warmUps the turns of each row that do not count
      * @param turns the turns of each row, whose median counts
      * @param unpaced the writes of a turn at full speed
      * @param paced the writes of a turn at a steady rate
      */
-    record Extent(int warmUp, int turns, int unpaced, int paced) {}
+    record Extent(int warmUps, int turns, int unpaced, int paced) {}
+
+    private record Row(Measure measure, int rate) {}
 
     private final String[] keys = Elements.base(1_024);
     private final Map<String, String> expected = new HashMap<>();
@@ -54,7 +62,7 @@ public final class MembersProbe {
 
     /** Runs the program. Its arguments are the file to write, and {@code OURS} or {@code HAZELCAST}. */
     public static void main(String[] arguments) throws IOException {
-        JsonArray entries = measure(Contender.valueOf(arguments[1]), new Extent(60_000, 3, 10_000, 2 * RATE));
+        JsonArray entries = measure(Contender.valueOf(arguments[1]), new Extent(10, 5, 10_000, 2 * RATE));
         Files.writeString(Path.of(arguments[0]), new Gson().toJson(entries));
     }
 
@@ -65,20 +73,27 @@ public final class MembersProbe {
             members.put("start", "done");
             await(() -> members.far().containsKey("start"));
             entries.add(Results.time(Measure.MEMBERS_START, 0, contender.name(), SYSTEM.getProcessCpuTime() - start));
-            MembersProbe probe = new MembersProbe(members);
-            for (Measure measure : List.of(Measure.MEMBERS_PUT, Measure.MEMBERS_INCREMENT)) {
-                Runnable write = measure == Measure.MEMBERS_PUT ? probe::put : probe::increment;
-                probe.turn(write, extent.warmUp(), 0);
-                for (int rate : new int[] {0, RATE}) {
-                    long[] turns = new long[extent.turns()];
-                    Arrays.setAll(
-                            turns, turn -> probe.turn(write, rate == 0 ? extent.unpaced() : extent.paced(), rate));
-                    Arrays.sort(turns);
-                    entries.add(Results.time(measure, rate, contender.name(), turns[turns.length / 2]));
+            new MembersProbe(members).turns(extent).forEach((row, turns) -> {
+                long median = turns.stream().sorted().toList().get(turns.size() / 2);
+                entries.add(Results.time(row.measure(), row.rate(), contender.name(), median));
+            });
+        }
+        return entries;
+    }
+
+    /* A node sends single writes in another way than writes at full speed, so each row needs a warm-up of its own. */
+    private Map<Row, List<Long>> turns(Extent extent) {
+        Map<Row, List<Long>> times = new LinkedHashMap<>();
+        for (int turn = -extent.warmUps(); turn < extent.turns(); turn++) {
+            for (Row row : ROWS) {
+                Runnable write = row.measure() == Measure.MEMBERS_PUT ? this::put : this::increment;
+                long time = turn(write, row.rate() == 0 ? extent.unpaced() : extent.paced(), row.rate());
+                if (turn >= 0) {
+                    times.computeIfAbsent(row, first -> new ArrayList<>()).add(time);
                 }
             }
         }
-        return entries;
+        return times;
     }
 
     private void put() {

@@ -20,7 +20,7 @@ final class MembersProbeTest {
     @ParameterizedTest
     @EnumSource
     void members_deliverTheirWrites_andFillTheirColumnOfThePage(MembersProbe.Contender contender) throws IOException {
-        Results results = new Results(MembersProbe.measure(contender, new MembersProbe.Extent(10, 1, 10, 10)));
+        Results results = new Results(MembersProbe.measure(contender, new MembersProbe.Extent(1, 1, 10, 10)));
         List<PerformancePage.Cell> cells = PerformancePage.read().cells().stream()
                 .filter(cell -> cell.measure().section() == Section.MEMBERS
                         && cell.contender().equals(contender.name()))
