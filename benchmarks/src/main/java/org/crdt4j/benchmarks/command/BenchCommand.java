@@ -112,8 +112,8 @@ public final class BenchCommand {
 
     private int readme(Request request) throws BenchException, IOException {
         PerformancePage table = PerformancePage.readmeTable();
-        List<Step> steps = PagePart.allSteps(table, request.mode() == Request.Mode.SMOKE);
-        Run run = run(request, "", Checkout.commit(repository), steps, List.of());
+        List<Row> rows = PagePart.allRows(table, request.mode() == Request.Mode.SMOKE);
+        Run run = run(request, Section.Kind.PAGE, "", Checkout.commit(repository), rows, List.of());
         out.print(table.render(SuiteResult.of(run)));
         if (!run.failed().isEmpty()) {
             throw BenchException.failure("no figure for " + String.join("; ", run.failed()));
@@ -126,14 +126,26 @@ public final class BenchCommand {
         boolean isSmoke = request.mode() == Request.Mode.SMOKE;
         String commit = Checkout.commit(repository);
         List<String> incomplete = new ArrayList<>();
-        for (PagePart part : Stream.of(PagePart.values()).filter(request::wants).toList()) {
+        List<PagePart> parts =
+                Stream.of(PagePart.values()).filter(request::wants).toList();
+        if (!isSmoke && parts.size() > 1) {
+            double seconds = parts.stream()
+                    .mapToDouble(part -> Plan.seconds(
+                            part.steps(page, false).stream()
+                                    .map(step -> step.withWarmupTimes(request.warmup()))
+                                    .toList(),
+                            part.probes()))
+                    .sum();
+            err.printf("%d parts, about %s on an idle machine%n", parts.size(), Durations.text(seconds));
+        }
+        for (PagePart part : parts) {
             err.println("part " + part.title());
             try {
                 if (part == PagePart.SPACES && !isSmoke) {
                     Postgres.check(request.jdbc());
                 }
                 List<Probe> probes = isSmoke ? List.of() : part.probes();
-                Run run = run(request, part.title(), commit, part.steps(page, isSmoke), probes);
+                Run run = run(request, part.kind(), part.title(), commit, part.rows(page, isSmoke), probes);
                 if (!run.results().figures().isEmpty()) {
                     keep(request, run);
                 }
@@ -158,21 +170,25 @@ public final class BenchCommand {
 
     private Run run(Request request, Plan plan) throws BenchException {
         String only = request.only().orElse("").toLowerCase(Locale.ROOT);
-        return run(request, only, Checkout.commit(repository), plan.steps(), plan.probes());
+        List<Row> rows =
+                plan.steps().stream().map(step -> new Row(List.of(step))).toList();
+        return run(request, request.task().kind(), only, Checkout.commit(repository), rows, plan.probes());
     }
 
-    private Run run(Request request, String only, String commit, List<Step> planned, List<Probe> probes)
+    private Run run(
+            Request request, Section.Kind kind, String only, String commit, List<Row> planned, List<Probe> probes)
             throws BenchException {
-        List<Step> steps = planned.stream()
-                .map(step -> step.withWarmupTimes(request.warmup()))
+        List<Row> rows = planned.stream()
+                .map(row -> row.withWarmupTimes(request.warmup()))
                 .toList();
+        List<Step> steps = Row.stepsOf(rows);
         String jdk =
                 request.jdk().isPresent() ? Checkout.version(request.jdk().get()) : System.getProperty("java.version");
         err.printf(
                 "%d measurements and %d counts on JDK %s, about %s on an idle machine%n",
                 steps.size(), probes.size(), jdk, Durations.text(Plan.seconds(steps, probes)));
         Session session = new Session(request.jdk(), err);
-        session.run(steps);
+        session.run(rows);
         for (Probe probe : probes) {
             session.probe(
                     probe, Map.of(Postgres.URL_VARIABLE, request.jdbc().orElse("")), repository.resolve(RAW_RESULTS));
@@ -180,10 +196,11 @@ public final class BenchCommand {
         err.printf("done in %s%n", Durations.text(session.seconds()));
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
         return new Run(
-                request.task().kind(),
+                kind,
                 request.task() == Request.Task.CHECK
                         ? "check"
                         : request.mode().name().toLowerCase(Locale.ROOT),
+                Run.METHOD,
                 only,
                 commit,
                 now.toString(),
@@ -198,7 +215,7 @@ public final class BenchCommand {
         if (request.mode() == Request.Mode.SMOKE && request.out().isEmpty()) {
             return;
         }
-        boolean isPage = run.kind() == Section.Kind.PAGE;
+        boolean isPage = run.kind().isForThePages();
         boolean isVersioned = request.out().isEmpty() && (isPage || run.kind() == Section.Kind.WORKLOADS);
         Path folder = request.out().orElse(repository.resolve(isVersioned ? Docs.RESULTS : Docs.REPORTS));
         Files.createDirectories(folder);
@@ -209,7 +226,9 @@ public final class BenchCommand {
             docs();
         } else if (isPage) {
             write(stored, result.json());
-            write(folder.resolve(run.name() + ".md"), PerformancePage.read().render(result));
+            if (run.kind() == Section.Kind.PAGE) {
+                write(folder.resolve(run.name() + ".md"), PerformancePage.read().render(result));
+            }
         } else {
             for (Map.Entry<String, String> file : RunPages.files(result).entrySet()) {
                 write(folder.resolve(file.getKey()), file.getValue());

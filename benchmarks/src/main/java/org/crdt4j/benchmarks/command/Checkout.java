@@ -23,7 +23,16 @@ final class Checkout {
             return UNKNOWN;
         }
         String changes = run(
-                repository, "git", "status", "--porcelain", "--", ".", ":!benchmarks/results", ":!docs", ":!README.md");
+                repository,
+                "git",
+                "status",
+                "--porcelain",
+                "--",
+                ".",
+                ":!benchmarks/results",
+                ":!benchmarks/figures.md",
+                ":!docs",
+                ":!README.md");
         return changes.isBlank() ? hash : hash + "-modified";
     }
 

@@ -12,13 +12,14 @@ final class Help {
         workloads go to benchmarks/results; all others, and reports with pictures, to benchmarks/target/results.
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
-          --readme         measures and prints the table of the README, in about eight minutes; stores nothing
+          --readme         measures and prints the table of the README, in about four minutes; stores nothing
           --page           measures and rewrites the pages on performance, in 25 minutes or more; the parts for --only:
-                           updates, objects, nodes, libraries, cache, spaces, clients, editors, and those that are
-                           measured only if they are named: bulk, sketch, small, records (half a minute each at most),
-                           start, memory, upkeep, writes, confirmed (about a minute each), documents, members (two),
-                           checkout, keystrokes (four), plain, received, requests, events, operations (six to ten),
-                           service (14), and restart (one), which opens what checkout has stored
+                           readme, repeat (a second run of its rows), libraries, updates, objects, nodes, cache, spaces,
+                           clients, editors, and those that are measured only if they are named: bulk, sketch, small,
+                           records (half a minute each at most), start, memory, upkeep, writes, confirmed (about a
+                           minute each), members, checkout, keystrokes, documents (three to six), plain, received,
+                           requests, operations (five to ten), service, events (12 to 16), and restart (one), which
+                           opens what checkout has stored; --only all measures every part
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.crdt4j.benchmarks.report.Headline;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.PerformancePage;
 import org.crdt4j.benchmarks.report.PerformancePage.Cell;
@@ -36,6 +37,10 @@ enum PagePart {
     NODES(Section.PAIR, Section.CLUSTER),
     WRITES(Section.WRITES),
     CONFIRMED(Section.CONFIRMED),
+    /** The rows of the page that the README shows too. */
+    README,
+    /** A second run of the README's cells. It is stored apart from the first, and shows how well two runs agree. */
+    REPEAT,
     LIBRARIES(Section.WORKLOADS),
     CACHE(Section.CACHE),
     SPACES(Section.SPACES),
@@ -80,38 +85,58 @@ enum PagePart {
                     WRITES,
                     CONFIRMED,
                     KEYSTROKES -> false;
-            case UPDATES, OBJECTS, NODES, LIBRARIES, CACHE, SPACES, CLIENTS, EDITORS -> true;
+            case UPDATES, OBJECTS, NODES, README, REPEAT, LIBRARIES, CACHE, SPACES, CLIENTS, EDITORS -> true;
         };
     }
 
+    /** Returns the result in which its figures are stored. */
+    Section.Kind kind() {
+        return this == REPEAT ? Section.Kind.REPEAT : Section.Kind.PAGE;
+    }
+
     List<Cell> cells(PerformancePage page) {
-        return page.cells().stream().filter(cell -> has(cell.measure())).toList();
+        return page.cells().stream()
+                .filter(cell -> this == REPEAT ? Headline.cells().contains(cell) : has(cell.measure()))
+                .toList();
     }
 
     /* A part measures either the library or an extension, so that each page has its own origin. */
     private boolean has(Measure measure) {
+        if (Headline.has(measure)) {
+            return this == README;
+        }
         return measure == Measure.SERVICE_SPACE_GET ? this == SPACES : sections.contains(measure.section());
     }
 
-    /** Returns a step for each cell that JMH measures. */
-    List<Step> steps(PerformancePage page, boolean isSmoke) {
-        return cells(page).stream()
-                .filter(cell -> cell.measure().isTimed())
-                .map(cell -> new Step(cell.measure(), parameters(cell), isSmoke ? Effort.SMOKE : PageEfforts.of(cell)))
+    /** Returns a step for each cell that JMH measures, in the rows of the page. */
+    List<Row> rows(PerformancePage page, boolean isSmoke) {
+        Set<Cell> own = Set.copyOf(cells(page));
+        return page.rows().stream()
+                .map(cells -> new Row(cells.stream()
+                        .filter(cell -> own.contains(cell) && cell.measure().isTimed())
+                        .map(cell -> new Step(
+                                cell.measure(), parameters(cell), isSmoke ? Effort.SMOKE : PageEfforts.of(cell)))
+                        .toList()))
+                .filter(row -> !row.steps().isEmpty())
                 .toList();
     }
 
-    /** Returns the steps of all parts for the cells of a page. */
-    static List<Step> allSteps(PerformancePage page, boolean isSmoke) {
+    List<Step> steps(PerformancePage page, boolean isSmoke) {
+        return Row.stepsOf(rows(page, isSmoke));
+    }
+
+    /** Returns the rows of all parts for the cells of a page, each once. */
+    static List<Row> allRows(PerformancePage page, boolean isSmoke) {
         return Stream.of(values())
-                .flatMap(part -> part.steps(page, isSmoke).stream())
+                .filter(part -> part != REPEAT)
+                .flatMap(part -> part.rows(page, isSmoke).stream())
                 .toList();
     }
 
     /** Returns the programs that measure the other cells. */
     List<Probe> probes() {
         return switch (this) {
-            case PLAIN, RECEIVED, SERVICE, EVENTS, UPDATES, CACHE -> List.of();
+            case PLAIN, RECEIVED, SERVICE, EVENTS, UPDATES, README, REPEAT, CACHE -> List.of();
             case OBJECTS ->
                 List.of(
                         Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),

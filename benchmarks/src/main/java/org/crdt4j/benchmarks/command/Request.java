@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Section;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,7 @@ record Request(
         SMOKE
     }
 
+    private static final String ALL_PARTS = "all";
     private static final Map<String, Task> TASKS = Arrays.stream(Task.values())
             .filter(task -> task != Task.WORKLOADS)
             .collect(Collectors.toUnmodifiableMap(task -> "--" + task.name().toLowerCase(Locale.ROOT), task -> task));
@@ -194,7 +196,10 @@ record Request(
     /** Returns the values that {@code --only} accepts for this task, in lower case. */
     private Set<String> selectable() {
         if (task == Task.PAGE) {
-            return Arrays.stream(PagePart.values()).map(PagePart::title).collect(Collectors.toCollection(TreeSet::new));
+            return Stream.concat(
+                            Stream.of(ALL_PARTS),
+                            Arrays.stream(PagePart.values()).map(PagePart::title))
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
         return Arrays.stream(Measure.values())
                 .filter(measure -> measure.section().kind() == task.kind())
@@ -213,7 +218,8 @@ record Request(
     boolean wants(PagePart part) {
         return only.isEmpty()
                 ? part.isMeasuredByDefault()
-                : selected().stream().anyMatch(part.title()::equalsIgnoreCase);
+                : selected().stream()
+                        .anyMatch(name -> name.equalsIgnoreCase(part.title()) || name.equalsIgnoreCase(ALL_PARTS));
     }
 
     /** Returns whether a measure was requested. */

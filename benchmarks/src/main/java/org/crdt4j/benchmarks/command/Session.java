@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.crdt4j.benchmarks.report.Figure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.workload.Contender;
 import org.openjdk.jmh.profile.GCProfiler;
@@ -30,7 +29,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Runs steps and probes one after the other, prints the progress, and collects the results. */
+/** Runs rows of steps and probes one after the other, prints the progress, and collects the results. */
 final class Session {
 
     private final Optional<Path> jdk;
@@ -64,55 +63,56 @@ final class Session {
         return (System.nanoTime() - start) / 1e9;
     }
 
-    /** Runs all steps. One that throws an exception is recorded, and the others continue. */
-    void run(List<Step> steps) throws BenchException {
+    /** Runs all rows. A step that throws an exception is recorded, and the others continue. */
+    void run(List<Row> rows) throws BenchException {
+        List<Step> steps = Row.stepsOf(rows);
         if (!steps.isEmpty() && steps.stream().allMatch(step -> step.effort().forks() == 0)) {
             // No times are measured, so other benchmarks on the machine do not matter.
             System.setProperty("jmh.ignoreLock", "true");
         }
         double all = steps.stream().mapToDouble(Step::seconds).sum();
         double done = 0;
-        for (int index = 0; index < steps.size(); index++) {
-            Step step = steps.get(index);
-            String outcome = run(step);
-            done += step.seconds();
-            progress.printf(
-                    Locale.ROOT,
-                    "[%3d/%d, %3.0f %%, %s] %s: %s%n",
-                    index + 1,
-                    steps.size(),
-                    100 * done / all,
-                    Durations.text(seconds()),
-                    step.label(),
-                    outcome);
+        int count = 0;
+        for (Row row : rows) {
+            for (Forks forks : row.measure(this::fork)) {
+                done += forks.step().seconds();
+                count++;
+                progress.printf(
+                        Locale.ROOT,
+                        "[%3d/%d, %3.0f %%, %s] %s: %s%n",
+                        count,
+                        steps.size(),
+                        100 * done / all,
+                        Durations.text(seconds()),
+                        forks.step().label(),
+                        keep(forks));
+            }
         }
     }
 
-    private String run(Step step) throws BenchException {
-        ByteArrayOutputStream complaints = new ByteArrayOutputStream();
-        Collection<RunResult> results = List.of();
+    /* Returns the outcome for the progress output. */
+    private String keep(Forks forks) {
+        Optional<String> failure = forks.failure();
+        if (failure.isPresent()) {
+            failed.add(forks.step().label());
+            return "FAILED " + failure.get();
+        }
+        JsonArray made = forks.joined();
+        entries.addAll(made);
+        return new Results(made).figures().get(0).inWords();
+    }
+
+    private void fork(Forks forks) throws BenchException {
         try {
-            results = new Runner(options(step)).run();
+            forks.add(json(new Runner(options(forks.step())).run()));
         } catch (RunnerException | RuntimeException e) {
-            if (String.valueOf(e.getMessage()).contains("Another JMH instance")) {
+            String message = String.valueOf(e.getMessage());
+            if (message.contains("Another JMH instance")) {
                 throw BenchException.failure(
                         "another benchmark is running on this machine, which would invalidate both results");
             }
-            complaints.writeBytes(String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8));
+            forks.fail(message.lines().findFirst().orElse(""));
         }
-        JsonArray made = json(results);
-        if (made.isEmpty()) {
-            failed.add(step.label());
-            return "FAILED "
-                    + complaints
-                            .toString(StandardCharsets.UTF_8)
-                            .lines()
-                            .findFirst()
-                            .orElse("");
-        }
-        entries.addAll(made);
-        Figure figure = new Results(made).figures().get(0);
-        return figure.inWords();
     }
 
     private static JsonArray json(Collection<RunResult> results) {
@@ -123,11 +123,12 @@ final class Session {
         return JsonParser.parseString(out.toString(StandardCharsets.UTF_8)).getAsJsonArray();
     }
 
+    /* The options of one fork. */
     private Options options(Step step) {
         Effort effort = step.effort();
         ChainedOptionsBuilder options = new OptionsBuilder()
                 .include(step.pattern())
-                .forks(effort.forks())
+                .forks(Math.min(1, effort.forks()))
                 .threads(Integer.parseInt(step.parameters().getOrDefault("threads", "1")))
                 .warmupIterations(effort.warmups())
                 .warmupTime(TimeValue.milliseconds(effort.millis()))

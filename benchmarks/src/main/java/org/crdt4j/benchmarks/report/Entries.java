@@ -25,7 +25,8 @@ final class Entries {
 
     /**
      * Keeps iterations, origin and allocation. Omits percentiles, which mean nothing for so few iterations, and the path of the JDK, which
-     * is irrelevant and reveals details of the machine. Exact sizes stay unchanged.
+     * is irrelevant and reveals details of the machine. Omits allocated bytes that may include a preparation, such as a copy.
+     * Exact sizes stay unchanged.
      */
     static JsonObject slim(JsonObject entry) {
         if (!entry.has("benchmark")) {
@@ -37,7 +38,8 @@ final class Entries {
         metric.add("scoreUnit", entry.getAsJsonObject("primaryMetric").get("scoreUnit"));
         metric.add("rawData", entry.getAsJsonObject("primaryMetric").get("rawData"));
         slim.add("primaryMetric", metric);
-        if (entry.has("secondaryMetrics")
+        if (allocatesOnlyItsOwn(entry)
+                && entry.has("secondaryMetrics")
                 && entry.getAsJsonObject("secondaryMetrics").has(ALLOCATION)) {
             JsonObject allocation = new JsonObject();
             allocation.add(
@@ -50,5 +52,11 @@ final class Entries {
             slim.add("secondaryMetrics", secondary);
         }
         return slim;
+    }
+
+    private static boolean allocatesOnlyItsOwn(JsonObject entry) {
+        return Measure.of(entry.get("benchmark").getAsString())
+                .filter(Measure::allocatesOnlyItsOwn)
+                .isPresent();
     }
 }

@@ -7,26 +7,38 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.crdt4j.benchmarks.report.Figure.Unit;
 
 /**
  * A page on performance: a template whose cells name the figures, and so also decide what is measured for it.
  *
  * <p>A cell is {@code {{MEASURE CONTENDER SIZE}}}. The contender defaults to {@code OURS} and the size to 0; a final {@code /s} turns a time
- * into a rate. {@code {{origin}}} stands for the machine, the JDK, the commit and the date of the figures that the page shows.
- * {@code {{spread}}} stands for the greatest distance of a fork from its figure on the page, in percent.
+ * into a rate. A template can also have these places:
+ *
+ * <ul>
+ *   <li>{@code {{ratio MEASURE CONTENDER SIZE}}} is the figure of that cell, divided by ours.
+ *   <li>{@code {{origin}}} names the machine, the JDK, the commit and the date of the figures that the page shows.
+ *   <li>{@code {{headline}}} and {@code {{agreement}}} are the sentences of {@link Headline}.
+ *   <li>{@code {{warm-up}}} and {@code {{rotation}}} say how JMH ran; see {@link StoredMethod}.
+ *   <li>{@code {{if PART before N}}...{{else}}...{{end}}} shows the first text while the stored figures of a part have a {@link Run#method}
+ *       below N, and the second one otherwise.
+ * </ul>
  */
 public final class PerformancePage {
 
-    private static final String ORIGIN = "{{origin}}";
-    private static final String SPREAD = "{{spread}}";
-    private static final String WIDE = "†";
-    private static final String NOT_MEASURED = "not measured";
+    static final String NOT_MEASURED = "not measured";
+
+    private static final String RATIO = "ratio ";
     private static final Pattern PLACE = Pattern.compile("\\{\\{(.*?)}}");
+    private static final Pattern NO_CELL =
+            Pattern.compile("origin|headline|agreement|warm-up|rotation|ratio .*|if .*|else|end");
     private static final Pattern CELL = Pattern.compile("(\\w+)(?: ([A-Z]\\w*))?(?: (\\d+))?( /s)?");
+    private static final Pattern CHOICE =
+            Pattern.compile("(?s)\\{\\{if (\\w+) before (\\d+)}}(.*?)(?:\\{\\{else}}(.*?))?\\{\\{end}}");
+
+    /* A figure of a single run has no forks that would show its noise, so a peer has to win by this factor. */
+    private static final double MARGIN = 1.25;
 
     /* Plain code does less work, and the last four are this library: in the Kryo of an application, with documents, with an archive of
      * classes, and with a table of cases. */
@@ -43,10 +55,10 @@ public final class PerformancePage {
      */
     public record Cell(Measure measure, String contender, int size, boolean isRate) {
 
-        private static Cell parse(MatchResult place) {
-            Matcher parts = CELL.matcher(place.group(1));
+        static Cell parse(String place) {
+            Matcher parts = CELL.matcher(place);
             if (!parts.matches()) {
-                throw new IllegalArgumentException("the template has " + place.group() + ", which is no cell");
+                throw new IllegalArgumentException("the template has {{" + place + "}}, which is no cell");
             }
             return new Cell(
                     Measure.valueOf(parts.group(1)),
@@ -62,6 +74,17 @@ public final class PerformancePage {
                     .filter(figure -> figure.contender().equals(contender))
                     .findFirst();
         }
+
+        /** Returns the cell of the same row for another contender. */
+        Cell of(String other) {
+            return new Cell(measure, other, size, isRate);
+        }
+
+        /** Returns its figure, divided by ours. */
+        Optional<Double> ratioIn(Results results) {
+            return in(results)
+                    .flatMap(figure -> of(Comparison.OURS).in(results).map(ours -> figure.value() / ours.value()));
+        }
     }
 
     private final String template;
@@ -70,13 +93,17 @@ public final class PerformancePage {
         this.template = template;
     }
 
-    /** {@return the pages of the library and of the extensions as one} */
+    /** {@return all pages as one} */
     public static PerformancePage read() throws IOException {
-        return new PerformancePage(library().template + "\n" + extensions().template);
+        return new PerformancePage(String.join("\n", library().template, further().template, extensions().template));
     }
 
     static PerformancePage library() throws IOException {
         return read("performance.md.in");
+    }
+
+    static PerformancePage further() throws IOException {
+        return read("figures.md.in");
     }
 
     static PerformancePage extensions() throws IOException {
@@ -96,65 +123,82 @@ public final class PerformancePage {
 
     /** {@return the cells, in the order of the page} */
     public List<Cell> cells() {
-        return PLACE.matcher(template.replace(ORIGIN, "").replace(SPREAD, ""))
-                .results()
-                .map(Cell::parse)
+        return rows().stream().flatMap(List::stream).toList();
+    }
+
+    /** {@return the cells of each line that has any} */
+    public List<List<Cell>> rows() {
+        return template.lines()
+                .map(line -> PLACE.matcher(line)
+                        .results()
+                        .map(place -> place.group(1))
+                        .filter(place -> !NO_CELL.matcher(place).matches())
+                        .map(Cell::parse)
+                        .toList())
+                .filter(cells -> !cells.isEmpty())
                 .toList();
     }
 
     /** {@return the page with the figures of a result} A cell without a figure says so. */
     public String render(SuiteResult result) {
-        List<Cell> cells = cells();
-        String origin = result.source(run ->
-                        cells.stream().anyMatch(cell -> cell.in(run.results()).isPresent()))
-                .orElse(NOT_MEASURED);
-        return PLACE.matcher(template)
+        return render(result, Optional.empty());
+    }
+
+    /** Returns the page with the figures of a result, and with a second run of the README's cells if there is one. */
+    String render(SuiteResult result, Optional<SuiteResult> repeat) {
+        StoredMethod method = new StoredMethod(result);
+        String chosen = CHOICE.matcher(template).replaceAll(choice -> {
+            boolean isEarlier = method.isBefore(choice.group(1), Integer.parseInt(choice.group(2)));
+            return Matcher.quoteReplacement(Objects.requireNonNullElse(choice.group(isEarlier ? 3 : 4), ""));
+        });
+        return PLACE.matcher(chosen)
                 .replaceAll(place -> Matcher.quoteReplacement(
-                        switch (place.group()) {
-                            case ORIGIN -> origin;
-                            case SPREAD -> widestSpread(result.results());
-                            default -> text(Cell.parse(place), result.results());
+                        switch (place.group(1)) {
+                            case "origin" -> origin(result);
+                            case "headline" -> Headline.sentence(result.results());
+                            case "agreement" -> Headline.agreement(result, repeat);
+                            case "warm-up" -> method.warmUp();
+                            case "rotation" -> method.rotation();
+                            default -> text(place.group(1), result.results()).orElse(NOT_MEASURED);
                         }));
     }
 
-    private String widestSpread(Results results) {
-        return cells().stream()
-                .flatMap(cell -> cell.in(results).stream())
-                .flatMap(figure ->
-                        results.spread(figure).map(spread -> spread.around(figure.value()) / figure.value()).stream())
-                .max(Double::compare)
-                .map(share -> (long) Math.ceil(100 * share) + " %")
+    private String origin(SuiteResult result) {
+        List<Cell> cells = cells();
+        return result.source(run ->
+                        cells.stream().anyMatch(cell -> cell.in(run.results()).isPresent()))
                 .orElse(NOT_MEASURED);
     }
 
-    private static String text(Cell cell, Results results) {
-        return cell.in(results).map(figure -> text(cell, figure, results)).orElse(NOT_MEASURED);
+    private static Optional<String> text(String place, Results results) {
+        if (place.startsWith(RATIO)) {
+            return Cell.parse(place.substring(RATIO.length())).ratioIn(results).map(ratio -> Rounded.of(ratio) + "×");
+        }
+        Cell cell = Cell.parse(place);
+        return cell.in(results).map(figure -> {
+            String number = cell.isRate ? Rounded.of(1e9 / figure.value()) : Rounded.of(figure.value(), figure.unit());
+            return isBold(cell, figure, results) ? "**" + number + "**" : number;
+        });
     }
 
-    private static String text(Cell cell, Figure figure, Results results) {
-        Optional<Spread> spread = results.spread(figure);
-        double distance = spread.map(forks -> forks.around(figure.value())).orElse(0.0);
-        String number = cell.isRate
-                ? Rounded.of(1e9 / figure.value(), Unit.COUNT)
-                : Rounded.of(figure.value(), distance, figure.unit());
-        return (beatsOurs(figure, results) ? "**" + number + "**" : number)
-                + (spread.filter(Spread::isWide).isPresent() ? WIDE : "");
-    }
-
-    /* All counts on the page are rates. */
-    private static boolean beatsOurs(Figure figure, Results results) {
-        return !NO_RIVALS.contains(figure.contender())
-                && new Cell(figure.measure(), Comparison.OURS, figure.size(), false)
+    private static boolean isBold(Cell cell, Figure figure, Results results) {
+        return !NO_RIVALS.contains(cell.contender)
+                && cell.of(Comparison.OURS)
                         .in(results)
-                        .filter(ours -> figure.unit() == Unit.COUNT
-                                ? figure.value() > ours.value()
-                                : range(figure, results).isBelow(range(ours, results)))
+                        .filter(ours -> beats(figure, ours, results))
                         .filter(ours ->
                                 !Rounded.of(ours.value(), ours.unit()).equals(Rounded.of(figure.value(), ours.unit())))
                         .isPresent();
     }
 
-    private static Spread range(Figure figure, Results results) {
-        return results.spread(figure).orElseGet(() -> new Spread(figure.value(), figure.value()));
+    private static boolean beats(Figure peer, Figure ours, Results results) {
+        return switch (peer.unit()) {
+            case BYTES -> peer.value() < ours.value();
+            case COUNT -> peer.value() > MARGIN * ours.value(); // a count that is compared is a rate
+            case NANOSECONDS ->
+                results.spread(peer)
+                        .flatMap(forks -> results.spread(ours).map(forks::isBelow))
+                        .orElse(MARGIN * peer.value() < ours.value());
+        };
     }
 }

@@ -3,7 +3,6 @@ package org.crdt4j.benchmarks.report;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.List;
 import org.crdt4j.benchmarks.report.Figure.Unit;
 
@@ -16,14 +15,7 @@ final class Rounded {
 
     /** Formats a value, such as {@code 1.4 µs}. */
     static String of(double exact, Unit unit) {
-        return of(exact, 0, unit);
-    }
-
-    /** Formats a value with a distance, which is rounded up to the last digit of the value, such as {@code 1.4±0.1 µs}. */
-    static String of(double exact, double distance, Unit unit) {
         BigDecimal value = BigDecimal.valueOf(exact).round(PRECISION);
-        int lastDigit = value.scale() - value.precision() + PRECISION.getPrecision();
-        BigDecimal margin = BigDecimal.valueOf(distance).setScale(lastDigit, RoundingMode.UP);
         List<String> units = switch (unit) {
             case NANOSECONDS -> List.of(" ns", " µs", " ms", " s");
             case BYTES -> List.of(" B", " kB", " MB", " GB");
@@ -32,9 +24,13 @@ final class Rounded {
         int power = 0;
         for (; value.doubleValue() >= 1_000 && power < units.size() - 1; power++) {
             value = value.movePointLeft(3);
-            margin = margin.movePointLeft(3);
         }
-        return digits(value) + (distance > 0 ? "±" + digits(margin) : "") + units.get(power);
+        return digits(value) + units.get(power);
+    }
+
+    /** Formats a number without a unit, such as {@code 6.3} or {@code 1,200}. */
+    static String of(double exact) {
+        return of(exact, Unit.COUNT);
     }
 
     private static String digits(BigDecimal value) {

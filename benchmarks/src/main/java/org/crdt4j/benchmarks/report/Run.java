@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param kind what was measured
  * @param mode how: {@code quick}, {@code full}, {@code smoke} or {@code check}
+ * @param method the value that {@link #METHOD} had in that run
  * @param only the only workload or section measured, such as {@code W3}; empty for all
  * @param commit the commit of the sources
  * @param finished when it ended, in UTC, such as {@code 2026-01-02T03:04Z}; only the day in files of older runs
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
 public record Run(
         Section.Kind kind,
         String mode,
+        int method,
         String only,
         String commit,
         String finished,
@@ -36,12 +38,19 @@ public record Run(
         List<String> failed,
         Results results) {
 
+    /**
+     * The number of today's way of measuring. Raise it with a change that the pages have to describe, so that they can tell the stored
+     * figures from new ones. Number 2 runs forks in rotation, and has longer warm-ups for the parts {@code events}, {@code members} and
+     * {@code documents}.
+     */
+    public static final int METHOD = 2;
+
     private static final String USUAL_JDK = "17";
 
     /** Returns the name of its result's files without extension: the suite, and the JDK if that is not the usual one. There is only one page. */
     public String name() {
         return kind.name().toLowerCase(Locale.ROOT)
-                + (kind == Section.Kind.PAGE || jdkRelease().equals(USUAL_JDK) ? "" : "-jdk" + jdkRelease())
+                + (kind.isForThePages() || jdkRelease().equals(USUAL_JDK) ? "" : "-jdk" + jdkRelease())
                 + (isSmoke() ? "-smoke" : "");
     }
 
@@ -52,7 +61,7 @@ public record Run(
 
     /** Returns this run with the figures of some measures only. */
     Run keeping(Predicate<Measure> wanted) {
-        return new Run(kind, mode, only, commit, finished, machine, jdk, failed, results.keeping(wanted));
+        return new Run(kind, mode, method, only, commit, finished, machine, jdk, failed, results.keeping(wanted));
     }
 
     /** Names its rows, to begin a line about one run among several. */
@@ -113,6 +122,7 @@ public record Run(
         JsonObject run = new JsonObject();
         run.addProperty("kind", kind.name());
         run.addProperty("mode", mode);
+        run.addProperty("method", method);
         run.addProperty("only", only);
         run.addProperty("commit", commit);
         run.addProperty("finished", finished);
@@ -144,6 +154,7 @@ public record Run(
             return new Run(
                     Section.Kind.valueOf(text(run, "kind")),
                     text(run, "mode"),
+                    run.has("method") ? run.get("method").getAsInt() : 1,
                     text(run, "only"),
                     text(run, "commit"),
                     text(run, "finished"),

@@ -106,6 +106,8 @@ public enum Section {
     public enum Kind {
         /** The page on performance, which also has figures of the other suites. */
         PAGE,
+        /** A second run of the README's cells, which the page compares with the first. */
+        REPEAT,
         /** The table of workloads, with peers. */
         WORKLOADS,
         /** Cost by size. */
@@ -129,6 +131,11 @@ public enum Section {
         /** Servers for Yjs editors. */
         EDITORS,
         /** Nodes on virtual time; a test in crdt-net generates the figures. */
-        SIMULATED
+        SIMULATED;
+
+        /** Returns whether the pages on performance are generated from its result. */
+        public boolean isForThePages() {
+            return this == PAGE || this == REPEAT;
+        }
     }
 }

@@ -9,18 +9,6 @@ package org.crdt4j.benchmarks.report;
  */
 record Spread(double fastest, double slowest) {
 
-    private static final double WIDE = 1.25;
-
-    /** Returns whether the forks differ by more than a quarter. */
-    boolean isWide() {
-        return slowest > WIDE * fastest;
-    }
-
-    /** Returns the greatest distance of a fork from a value. */
-    double around(double value) {
-        return Math.max(slowest - value, value - fastest);
-    }
-
     /** Returns whether every fork of this figure was faster than every fork of another. */
     boolean isBelow(Spread other) {
         return slowest < other.fastest;

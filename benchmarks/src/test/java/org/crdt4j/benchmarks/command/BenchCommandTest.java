@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.crdt4j.benchmarks.report.Headline;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Run;
 import org.crdt4j.benchmarks.report.SuiteResult;
@@ -92,8 +93,19 @@ class BenchCommandTest {
     void readme_printsTheWholeTable_andKeepsNothing() throws IOException {
         assertEquals(0, run("--readme", "--smoke"), err::toString);
         String table = out.toString(StandardCharsets.UTF_8);
-        assertTrue(table.startsWith("| JMH") && !table.contains("| not measured"), table);
+        assertTrue(table.contains("| put into a map") && !table.contains("not measured"), table);
         assertEquals(List.of(), files());
+    }
+
+    @Test
+    @Tag("long")
+    void secondRunOfTheReadme_isStoredApartFromTheFirst() throws IOException {
+        assertEquals(0, run("--page", "--smoke", "--only", "readme,repeat", "--out", folder.toString()), err::toString);
+        assertEquals(List.of("page-smoke.json", "page-smoke.md", "repeat-smoke.json"), files());
+        Run second =
+                SuiteResult.read(folder.resolve("repeat-smoke.json")).runs().get(0);
+        assertEquals(Run.METHOD, second.method());
+        assertEquals(Headline.cells().size(), second.results().figures().size());
     }
 
     @Test

@@ -143,6 +143,7 @@ class PlanTest {
                     Request.parse(List.of("--page")).wants(part),
                     part::title);
             assertTrue(Request.parse(List.of("--page", "--only", part.title())).wants(part), part::title);
+            assertTrue(Request.parse(List.of("--page", "--only", "all")).wants(part), part::title);
         }
         assertTrue(Plan.seconds(List.of(), PagePart.KEYSTROKES.probes()) <= TEN_MINUTES / 2);
     }
@@ -150,14 +151,14 @@ class PlanTest {
     @Test
     void readme_hasAStepForEachCell_inUnderTenMinutes() throws IOException {
         PerformancePage table = PerformancePage.readmeTable();
-        List<Step> steps = PagePart.allSteps(table, false);
+        List<Step> steps = Row.stepsOf(PagePart.allRows(table, false));
         assertEquals(table.cells().size(), steps.size());
         assertTrue(Plan.seconds(steps, List.of()) < TEN_MINUTES);
     }
 
     @Test
     void eachPublishedFigure_hasThreeForks_andIterationsOfASecond() throws IOException {
-        for (Step step : PagePart.allSteps(PerformancePage.read(), false)) {
+        for (Step step : Row.stepsOf(PagePart.allRows(PerformancePage.read(), false))) {
             Effort effort = step.effort();
             assertTrue(effort.forks() >= 3 && effort.warmups() >= 2 && effort.millis() >= 1_000, step::label);
         }

@@ -73,7 +73,7 @@ final class EverydayProbesTest {
     @Test
     void coldStarts_runTheCommandsOfThePage() throws IOException, InterruptedException {
         assertFills(Section.START, StartProbe.measure(1));
-        List<String> page = Files.readAllLines(Path.of("..", "docs", "reference", "performance.md"));
+        List<String> page = Files.readAllLines(Path.of("figures.md"));
         for (String option : List.of(StartProbe.WRITE_ARCHIVE, StartProbe.USE_ARCHIVE)) {
             assertTrue(page.contains("java " + option + " -jar app.jar"), option);
         }

@@ -28,9 +28,15 @@ class DocsTest {
 
     @Test
     void page_isWhatTheStoredResultSays() throws IOException {
-        assertFalse(new Docs(REPOSITORY).stale().contains(Docs.PAGE), "run ./crdt bench --docs and commit the page");
-        assertFalse(
-                new Docs(REPOSITORY).stale().contains(Docs.EXTENSIONS), "run ./crdt bench --docs and commit the page");
+        List<Path> stale = new Docs(REPOSITORY).stale();
+        for (Path file : List.of(Docs.PAGE, Docs.CHART, Docs.FURTHER, Docs.EXTENSIONS)) {
+            assertFalse(stale.contains(file), "run ./crdt bench --docs and commit " + file);
+        }
+    }
+
+    @Test
+    void chart_showsOnlyFiguresOfThePage() throws IOException {
+        assertTrue(PerformancePage.library().cells().containsAll(OverviewChart.cells()));
     }
 
     @Test
@@ -74,14 +80,15 @@ class DocsTest {
     void docs_areWrittenOnce_andAChangeByHandIsSeen() throws IOException {
         Path results = Files.createDirectories(folder.resolve(Docs.RESULTS));
         Files.copy(REPOSITORY.resolve(Docs.RESULTS).resolve("page.json"), results.resolve("page.json"));
-        Files.writeString(folder.resolve(Docs.README), "Before\n\n| JMH |\n| old |\n\nA figure is old.\n\nAfter\n");
+        Files.writeString(
+                folder.resolve(Docs.README), "Before\n\n" + Docs.BEGIN + "\nold\n" + Docs.END + "\n\nAfter\n");
         Files.writeString(
                 results.resolve("workloads.json"),
                 SuiteResult.of(ReportTest.run(ReportTest.RAW)).json());
         assertTrue(new Docs(folder).write().containsAll(List.of(Docs.REPORTS.resolve("workloads.svg"), Docs.PAGE)));
         String page = Files.readString(folder.resolve(Docs.PAGE));
         assertFalse(page.contains("{{"), page);
-        assertTrue(Files.readString(folder.resolve(Docs.README)).matches("(?s)Before\n\n. JMH, .* ns .*\n\nAfter\n"));
+        assertTrue(Files.readString(folder.resolve(Docs.README)).matches("(?s)Before\n\n<!--.* ns .*-->\n\nAfter\n"));
         assertEquals(List.of(), new Docs(folder).write());
         Files.writeString(folder.resolve(Docs.PAGE), page + "more");
         assertEquals(List.of(Docs.PAGE), new Docs(folder).stale());
@@ -106,19 +113,43 @@ class DocsTest {
     }
 
     @Test
-    void jmhCells_showTheFarthestFork_andAreMarkedIfForksDifferByMoreThanAQuarter() {
+    void jmhCells_showOneNumber_andRatiosDivideByOurs() {
         SuiteResult result = timed("[[99, 100, 900], [104, 104, 104], [125, 125, 1]]", "[[1390], [1400], [1750]]");
-        PerformancePage page = new PerformancePage("{{SET_JOIN 10}}, {{SET_JOIN PEKKO 10}}; {{spread}}");
+        PerformancePage page = new PerformancePage(
+                "{{ratio SET_JOIN PEKKO 10}}, {{SET_JOIN 10}}, {{SET_JOIN PEKKO 10}}, {{ratio SET_JOIN KOFRE 10}}");
 
-        assertEquals("100±30 ns, 1.4±0.4 µs†; 25 %", page.render(result));
+        assertEquals("13×, 100 ns, 1.4 µs, not measured", page.render(result));
     }
 
     @Test
     void peer_isBoldOnlyIfAllItsForksAreFaster() {
         PerformancePage page = new PerformancePage("{{SET_JOIN PEKKO 10}}");
 
-        assertEquals("40±9 ns", page.render(timed("[[48], [55], [56]]", "[[40], [40], [49]]")));
-        assertEquals("**40±7 ns**", page.render(timed("[[48], [55], [56]]", "[[40], [40], [47]]")));
+        assertEquals("40 ns", page.render(timed("[[48], [55], [56]]", "[[40], [40], [49]]")));
+        assertEquals("**40 ns**", page.render(timed("[[48], [55], [56]]", "[[40], [40], [47]]")));
+    }
+
+    @Test
+    void peerOfASingleRun_isBoldOnlyIfItsTimeWinsClearly_orItsSizeAtAll() {
+        SuiteResult result = SuiteResult.of(ReportTest.run("""
+                [{"measure": "cluster-p50", "size": 0, "contender": "OURS", "nanoseconds": 100},
+                 {"measure": "cluster-p50", "size": 0, "contender": "JGROUPS", "nanoseconds": 81},
+                 {"measure": "cluster-p50", "size": 0, "contender": "PEKKO", "nanoseconds": 79},
+                 {"measure": "cluster-bytes", "size": 0, "contender": "OURS", "bytes": 86},
+                 {"measure": "cluster-bytes", "size": 0, "contender": "JGROUPS", "bytes": 85}]
+                """));
+        PerformancePage page =
+                new PerformancePage("{{CLUSTER_MEDIAN JGROUPS}}, {{CLUSTER_MEDIAN PEKKO}}, {{CLUSTER_BYTES JGROUPS}}");
+
+        assertEquals("81 ns, **79 ns**, **85 B**", page.render(result));
+    }
+
+    @Test
+    void storedResults_haveNoAllocationThatIncludesACopy() {
+        String json = ReportTest.run(ReportTest.RAW).json();
+
+        assertFalse(json.contains("1234.4"), json);
+        assertTrue(json.contains("15.7"), json);
     }
 
     private static SuiteResult timed(String forksOfOurs, String forksOfPekko) {
@@ -173,7 +204,17 @@ class DocsTest {
         Results results = ReportTest.run("""
                 [{"measure": "%s", "size": 0, "contender": "OURS", "nanoseconds": 1}]
                 """.formatted(measure)).results();
-        return new Run(Section.Kind.PAGE, "full", name, commit, "2026-01-02", "a machine", "17", List.of(), results);
+        return new Run(
+                Section.Kind.PAGE,
+                "full",
+                Run.METHOD,
+                name,
+                commit,
+                "2026-01-02",
+                "a machine",
+                "17",
+                List.of(),
+                results);
     }
 
     @Test
@@ -223,7 +264,16 @@ class DocsTest {
 
     private static Run at(Run run, String finished, String mode, String only) {
         return new Run(
-                run.kind(), mode, only, run.commit(), finished, run.machine(), run.jdk(), List.of(), run.results());
+                run.kind(),
+                mode,
+                run.method(),
+                only,
+                run.commit(),
+                finished,
+                run.machine(),
+                run.jdk(),
+                List.of(),
+                run.results());
     }
 
     @Test

@@ -50,6 +50,7 @@ class ReportTest {
         return new Run(
                 Section.Kind.WORKLOADS,
                 "quick",
+                Run.METHOD,
                 "",
                 "abc1234",
                 "2026-01-02T03:04Z",
@@ -111,6 +112,7 @@ class ReportTest {
         Run run = new Run(
                 Section.Kind.NETWORK,
                 "full",
+                Run.METHOD,
                 "",
                 "abc1234",
                 "2026-01-02T03:04Z",
@@ -217,6 +219,7 @@ class ReportTest {
         Run curves = new Run(
                 Section.Kind.CURVES,
                 "full",
+                Run.METHOD,
                 "",
                 "abc1234",
                 "2026-01-02T03:04Z",

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.report;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.crdt4j.benchmarks.report.PerformancePage.Cell;
+
+/** The rows of the README, and the two sentences that are computed from them. */
+public final class Headline {
+
+    private static final String PEKKO = "PEKKO";
+    private static final List<Cell> CELLS = readCells();
+
+    private Headline() {}
+
+    private static List<Cell> readCells() {
+        try {
+            return PerformancePage.readmeTable().cells();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** {@return the cells of the README} */
+    public static List<Cell> cells() {
+        return CELLS;
+    }
+
+    /** {@return whether the README shows a measure} */
+    public static boolean has(Measure measure) {
+        return CELLS.stream().anyMatch(cell -> cell.measure() == measure);
+    }
+
+    /** Returns the sentence on how crdt4j compares with Pekko and plain Java. */
+    static String sentence(Results results) {
+        Optional<List<Double>> pekko = all(cellsOf(PEKKO), cell -> cell.ratioIn(results));
+        Optional<List<Double>> plain =
+                all(cellsOf(Comparison.FLOOR), cell -> cell.ratioIn(results).map(ratio -> 1 / ratio));
+        if (pekko.isEmpty() || plain.isEmpty()) {
+            return "The comparison with Pekko and plain Java is not measured.";
+        }
+        return "When it changes a counter, a set or a map, crdt4j is " + range(pekko.get())
+                + " times as fast as Pekko Distributed Data, and takes " + range(plain.get())
+                + " times as long as plain Java, which replicates nothing.";
+    }
+
+    /** Returns the sentence on how well two runs agree. They are compared only if they have measured the same code in the same place. */
+    static String agreement(SuiteResult result, Optional<SuiteResult> repeat) {
+        return repeat.filter(second -> originOf(second).equals(originOf(result)))
+                .flatMap(second -> agreement(result.results(), second.results()))
+                .orElse("No second run is stored that would show how well these figures repeat;"
+                        + " in general, ratios carry over to other machines while times do not.");
+    }
+
+    private static Optional<String> agreement(Results first, Results second) {
+        Optional<List<Double>> times = all(
+                CELLS.stream(),
+                cell -> difference(
+                        cell.in(first).map(Figure::value), cell.in(second).map(Figure::value)));
+        Optional<List<Double>> ratios = all(
+                Stream.concat(cellsOf(PEKKO), cellsOf(Comparison.FLOOR)),
+                cell -> difference(cell.ratioIn(first), cell.ratioIn(second)));
+        if (times.isEmpty() || ratios.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Two whole runs of the README's three rows agree within " + percent(times.get())
+                + " in every time, and within " + percent(ratios.get()) + " in the ratios to Pekko and plain Java;"
+                + " ratios carry over to other machines, while times do not.");
+    }
+
+    private static List<List<String>> originOf(SuiteResult result) {
+        return result.runs().stream()
+                .filter(run -> run.results().measures().stream().anyMatch(Headline::has))
+                .map(run -> List.of(run.commit(), run.machine(), run.jdk()))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Cell> cellsOf(String contender) {
+        return CELLS.stream().filter(cell -> cell.contender().equals(contender));
+    }
+
+    /* Returns the values in ascending order, or nothing if a cell lacks its value. */
+    private static Optional<List<Double>> all(Stream<Cell> cells, Function<Cell, Optional<Double>> value) {
+        List<Optional<Double>> values = cells.map(value).toList();
+        return values.stream().allMatch(Optional::isPresent)
+                ? Optional.of(values.stream().flatMap(Optional::stream).sorted().toList())
+                : Optional.empty();
+    }
+
+    /* Returns by how many percent the larger value exceeds the smaller one. */
+    private static Optional<Double> difference(Optional<Double> first, Optional<Double> second) {
+        return first.flatMap(one -> second.map(other -> 100 * Math.abs(one - other) / Math.min(one, other)));
+    }
+
+    private static String percent(List<Double> ascending) {
+        return Math.max(1, (long) Math.ceil(ascending.get(ascending.size() - 1))) + " %";
+    }
+
+    private static String range(List<Double> ascending) {
+        String least = Rounded.of(ascending.get(0));
+        String most = Rounded.of(ascending.get(ascending.size() - 1));
+        return least.equals(most) ? least : least + " to " + most;
+    }
+}
