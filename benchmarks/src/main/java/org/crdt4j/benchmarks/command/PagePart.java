@@ -154,7 +154,10 @@ enum PagePart {
             case RESTART -> List.of(Probe.restart(1_000), Probe.restart(10_000));
             case DOCUMENTS -> List.of(Probe.DOCUMENTS);
             case MEMBERS -> List.of(Probe.members("OURS"), Probe.members("HAZELCAST"));
-            case REQUESTS -> List.of(Probe.requests("OURS"), Probe.requests("PEKKO"), Probe.requests("HAZELCAST"));
+            case REQUESTS ->
+                Stream.of("OURS", "HAZELCAST", "FLOOR", "CASES", "PEKKO")
+                        .map(Probe::requests)
+                        .toList();
             case WRITES -> List.of(Probe.WRITES);
             case CONFIRMED -> List.of(Probe.CONFIRMED);
             case LIBRARIES -> List.of(Probe.SIZES.briefly(4));

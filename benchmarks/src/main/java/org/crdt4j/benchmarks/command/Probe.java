@@ -2,6 +2,7 @@
 package org.crdt4j.benchmarks.command;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.benchmarks.change.ChangeProbe;
 import org.crdt4j.benchmarks.checkout.CheckoutProbe;
@@ -120,6 +121,11 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
         this(title, main, arguments, seconds, HEAP_MIB);
     }
 
+    /** Returns the name of the file for its results, which differs for each list of arguments. */
+    String fileName() {
+        return Stream.concat(Stream.of(main), arguments.stream()).collect(Collectors.joining("-", "", ".json"));
+    }
+
     /** Returns this probe with another estimate. */
     Probe taking(double newSeconds) {
         return new Probe(title, main, arguments, newSeconds, heapMiB);
@@ -152,7 +158,8 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
 
     /** The slowest requests at the nodes of one library. */
     static Probe requests(String contender) {
-        return new Probe("the slowest requests", RequestsProbe.class.getName(), List.of(contender), 150);
+        return new Probe(
+                "the slowest requests of " + contender, RequestsProbe.class.getName(), List.of(contender), 460);
     }
 
     /** Some workloads of clients. */

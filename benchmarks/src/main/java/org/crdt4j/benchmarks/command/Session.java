@@ -164,7 +164,7 @@ final class Session {
      */
     void probe(Probe probe, Map<String, String> variables, Path directory) throws BenchException {
         try {
-            Path file = Files.createDirectories(directory).resolve(probe.main() + ".json");
+            Path file = Files.createDirectories(directory).resolve(probe.fileName());
             Files.deleteIfExists(file);
             if (succeeds(probe, variables, file)) {
                 entries.addAll(JsonParser.parseString(Files.readString(file)).getAsJsonArray());

@@ -357,6 +357,12 @@ public enum Measure {
     REQUEST_P99(REQUESTS, "requests", "delay, 99th percentile", "request-p99"),
     REQUEST_P999(REQUESTS, "requests", "delay, 99.9th percentile", "request-p999"),
     REQUEST_MAXIMUM(REQUESTS, "requests", "longest delay", "request-max"),
+    QUIET_COLLECTIONS(REQUESTS, "requests", "garbage collections", "quiet-collections"),
+    QUIET_PAUSES(REQUESTS, "requests", "all their pauses", "quiet-pauses"),
+    QUIET_LONGEST_PAUSE(REQUESTS, "requests", "their longest pause", "quiet-longest-pause"),
+    QUIET_GARBAGE(REQUESTS, "requests", "allocated bytes", "quiet-garbage"),
+    QUIET_COMPILER(REQUESTS, "requests", "time of the JIT compiler", "quiet-compiler"),
+    QUIET_PROCESSOR(REQUESTS, "requests", "processor time", "quiet-processor"),
 
     EVENT_PUT(EVENTS, "events", "put into a map", "EventCosts.put"),
     EVENT_LATEST(EVENTS, "events", "LatestValues.put", "EventCosts.position"),

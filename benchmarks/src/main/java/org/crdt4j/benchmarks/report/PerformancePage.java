@@ -194,7 +194,10 @@ public final class PerformancePage {
     private static boolean beats(Figure peer, Figure ours, Results results) {
         return switch (peer.unit()) {
             case BYTES -> peer.value() < ours.value();
-            case COUNT -> peer.value() > MARGIN * ours.value(); // a count that is compared is a rate
+            case COUNT ->
+                peer.measure() == Measure.QUIET_COLLECTIONS
+                        ? MARGIN * peer.value() < ours.value()
+                        : peer.value() > MARGIN * ours.value(); // the other counts of peers are rates
             case NANOSECONDS ->
                 results.spread(peer)
                         .flatMap(forks -> results.spread(ours).map(forks::isBelow))

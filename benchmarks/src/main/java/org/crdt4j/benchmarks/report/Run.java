@@ -41,9 +41,9 @@ public record Run(
     /**
      * The number of today's way of measuring. Raise it with a change that the pages have to describe, so that they can tell the stored
      * figures from new ones. Number 2 runs forks in rotation, and has longer warm-ups for the parts {@code events}, {@code members} and
-     * {@code documents}.
+     * {@code documents}. Number 3 gives each column of the part {@code requests} a process of its own.
      */
-    public static final int METHOD = 2;
+    public static final int METHOD = 3;
 
     private static final String USUAL_JDK = "17";
 

@@ -38,7 +38,7 @@ final class HazelcastNodes implements Nodes {
     }
 
     @Override
-    public Requests map(int node) {
+    public Requests object(int node) {
         return Requests.to(Objects.requireNonNull(members.get(node)).getReplicatedMap("map"));
     }
 

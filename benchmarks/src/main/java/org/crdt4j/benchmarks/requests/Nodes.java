@@ -2,9 +2,8 @@
 package org.crdt4j.benchmarks.requests;
 
 import java.io.IOException;
-import java.util.Map;
 
-/** The nodes of one library in this process, on loopback and with default settings. They share a map. */
+/** The nodes of one library in this process, on loopback and with default settings. They share one object. */
 interface Nodes extends AutoCloseable {
 
     /** Starts a node. The nodes have the numbers 0 to 3, and node 0 is the seed of the others. */
@@ -13,13 +12,8 @@ interface Nodes extends AutoCloseable {
     /** Stops a node. It keeps its data for the next start, if the library can do that in memory. */
     void stop(int node);
 
-    /** Returns the map of a node that runs. */
-    Requests map(int node);
-
-    /** Returns the further objects of a node that get requests, by the names of their columns. */
-    default Map<String, Requests> otherObjects(int node) {
-        return Map.of();
-    }
+    /** Returns the shared object at a node that runs. */
+    Requests object(int node);
 
     @Override
     void close();

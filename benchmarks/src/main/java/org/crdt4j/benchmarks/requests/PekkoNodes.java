@@ -49,7 +49,7 @@ final class PekkoNodes implements Nodes {
     }
 
     @Override
-    public Requests map(int node) {
+    public Requests object(int node) {
         DistributedData data = DistributedData.get(system(node));
         return new Maps(data.replicator(), data.selfUniqueAddress());
     }

@@ -7,44 +7,55 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
+import org.crdt4j.benchmarks.requests.Requests.Round;
 import org.crdt4j.benchmarks.subject.Elements;
 
 /**
  * Measures the delays of requests at two of three nodes: while the cluster is quiet, while the third node returns, and while a fourth joins.
- * The size of a figure is the number of entries that were written while that node was away. A {@code ConcurrentHashMap} gets the same
- * requests in the same process, and so shows the pauses of the collector and of the scheduler.
+ * Each contender has one object and a process of its own. The size of a figure names its phase, by the number of entries of the map that
+ * the starting node lacks.
  */
 public final class RequestsProbe {
     private static final int ENTRIES = 90_000;
-    private static final String FLOOR = "FLOOR";
 
     enum Contender {
         OURS,
+        /** This library with a table of cases instead of the map. */
+        CASES,
+        /** Plain Java, which has no peers and so only the quiet phase. */
+        FLOOR,
         PEKKO,
-        HAZELCAST
+        HAZELCAST;
+
+        Nodes nodes() {
+            return switch (this) {
+                case OURS -> new OurNodes(OurNodes::map);
+                case CASES -> new OurNodes(Payments::new);
+                case FLOOR -> new PlainNodes();
+                case PEKKO -> new PekkoNodes();
+                case HAZELCAST -> new HazelcastNodes();
+            };
+        }
     }
 
     /**
      * How much is measured.
      *
      * @param entries the size of the map; the table has half as many cases
-     * @param quiet the length of the first phase; the warm-up has a quarter of it, and each later phase a third
+     * @param warmUp the time before the quiet phase, whose requests do not count
+     * @param quiet the length of the quiet phase
+     * @param start the length of each phase in which a node starts
      */
-    record Extent(int entries, Duration quiet) {}
+    record Extent(int entries, Duration warmUp, Duration quiet, Duration start) {}
 
     private final SplittableRandom random = new SplittableRandom(1);
-    private final Map<String, String> floor = new ConcurrentHashMap<>();
     private final JsonArray figures = new JsonArray();
     private final Contender contender;
     private final Nodes nodes;
@@ -53,72 +64,70 @@ public final class RequestsProbe {
     private final List<String> requested;
     private final List<String> others;
 
-    private RequestsProbe(Contender contender, Nodes nodes, List<String> requested, List<String> others) {
+    private RequestsProbe(Contender contender, Nodes nodes, List<String> keys) {
         this.contender = contender;
         this.nodes = nodes;
-        this.requested = requested;
-        this.others = others;
+        this.requested = keys.subList(0, keys.size() / 2);
+        this.others = keys.subList(requested.size(), keys.size());
     }
 
-    /** Runs the program. Its arguments are the file to write, and {@code OURS}, {@code PEKKO} or {@code HAZELCAST}. */
+    /** Runs the program. Its arguments are the file to write, and {@code OURS}, {@code CASES}, {@code FLOOR}, {@code PEKKO} or {@code HAZELCAST}. */
     public static void main(String[] arguments) throws IOException {
-        JsonArray entries = measure(Contender.valueOf(arguments[1]), new Extent(ENTRIES, Duration.ofMinutes(1)));
-        Files.writeString(Path.of(arguments[0]), new Gson().toJson(entries));
+        Extent extent = new Extent(ENTRIES, Duration.ofSeconds(90), Duration.ofMinutes(5), Duration.ofSeconds(20));
+        Files.writeString(Path.of(arguments[0]), new Gson().toJson(measure(Contender.valueOf(arguments[1]), extent)));
     }
 
     static JsonArray measure(Contender contender, Extent extent) throws IOException {
-        List<String> keys = List.of(Elements.base(extent.entries()));
-        List<String> requested = keys.subList(0, keys.size() / 2);
-        try (Nodes nodes = switch (contender) {
-            case OURS -> new OurNodes(requested);
-            case PEKKO -> new PekkoNodes();
-            case HAZELCAST -> new HazelcastNodes();
-        }) {
-            var probe = new RequestsProbe(contender, nodes, requested, keys.subList(requested.size(), keys.size()));
-            probe.run(extent.quiet());
+        List<String> keys = List.of(Elements.base(extent.entries() / (contender == Contender.CASES ? 2 : 1)));
+        try (Nodes nodes = contender.nodes()) {
+            RequestsProbe probe = new RequestsProbe(contender, nodes, keys);
+            probe.measureQuietPhase(extent);
+            if (contender != Contender.FLOOR) {
+                probe.measureStarts(extent.start());
+            }
             return probe.figures;
         }
     }
 
-    private void run(Duration quiet) throws IOException {
+    private void measureQuietPhase(Extent extent) throws IOException {
+        JvmActivity activity = new JvmActivity();
         for (int node = 0; node < 3; node++) {
             nodes.start(node);
         }
-        write(requested, "first");
-        write(others, "first");
-        await(1, "first");
-        await(2, "first");
-        traffic(quiet.dividedBy(4)).values().forEach(Traffic::delays);
-        record(traffic(quiet), 0);
+        nodes.object(0).prepare(requested, Round.FIRST);
+        nodes.object(0).prepare(others, Round.FIRST);
+        for (int node = 1; node < 3; node++) {
+            await(node, requested, Round.FIRST);
+            await(node, others, Round.FIRST);
+        }
+        traffic(extent.warmUp()).delays();
+        activity.restart();
+        record(traffic(extent.quiet()), 0);
+        figures.addAll(activity.figures(contender.name()));
+    }
 
+    private void measureStarts(Duration length) throws IOException {
         nodes.stop(2);
-        write(others, "second");
-        await(1, "second");
-        traffic(quiet.dividedBy(12)).values().forEach(Traffic::delays);
-        measureStartOf(2, quiet.dividedBy(3), ENTRIES / 2);
-        measureStartOf(3, quiet.dividedBy(3), ENTRIES);
+        nodes.object(0).prepare(others, Round.SECOND);
+        await(1, others, Round.SECOND);
+        traffic(length.dividedBy(4)).delays();
+        measureStartOf(2, length, ENTRIES / 2);
+        measureStartOf(3, length, ENTRIES);
     }
 
     private void measureStartOf(int node, Duration length, int missed) throws IOException {
-        Map<String, Traffic> traffic = traffic(length);
+        Traffic traffic = traffic(length);
         nodes.start(node);
-        var unused = nodes.map(node).read(others.get(0)); // Hazelcast copies a map at its first use
+        var unused = nodes.object(node).has(others.get(0), Round.SECOND); // Hazelcast copies a map at its first use
         record(traffic, missed);
-        await(node, "second");
+        await(node, others, Round.SECOND);
     }
 
-    private void write(List<String> keys, String round) {
-        Map<String, String> entries = new HashMap<>();
-        keys.forEach(key -> entries.put(key, round + key));
-        nodes.map(0).writeAll(entries);
-        floor.putAll(entries);
-    }
-
-    private void await(int node, String round) {
-        Requests map = nodes.map(node);
+    private void await(int node, List<String> keys, Round round) {
+        Requests object = nodes.object(node);
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-        for (String key : others) {
-            while (!(round + key).equals(map.read(key))) {
+        for (String key : keys) {
+            while (!object.has(key, round)) {
                 if (System.nanoTime() - deadline > 0) {
                     throw new IllegalStateException("the writes have not reached node " + node + " of " + contender);
                 }
@@ -127,26 +136,16 @@ public final class RequestsProbe {
         }
     }
 
-    private Map<String, Traffic> traffic(Duration length) {
-        Map<String, List<Requests>> objects = new TreeMap<>();
-        objects.put(contender.name(), List.of(nodes.map(0), nodes.map(1)));
-        objects.put(FLOOR, List.of(Requests.to(floor), Requests.to(floor)));
-        Map<String, Requests> atSecondNode = nodes.otherObjects(1);
-        nodes.otherObjects(0).forEach((name, object) -> objects.put(name, List.of(object, atSecondNode.get(name))));
-        Map<String, Traffic> traffic = new TreeMap<>();
-        objects.forEach((name, object) -> traffic.put(name, new Traffic(object, requested, length, random)));
-        return traffic;
+    private Traffic traffic(Duration length) {
+        return new Traffic(List.of(nodes.object(0), nodes.object(1)), requested, length, random);
     }
 
-    private void record(Map<String, Traffic> traffic, int missed) {
-        traffic.forEach((name, requests) -> {
-            Histogram delays = requests.delays();
-            if (!name.equals(FLOOR) || contender == Contender.OURS) {
-                figures.add(Results.time(Measure.REQUEST_MEDIAN, missed, name, delays.getValueAtPercentile(50)));
-                figures.add(Results.time(Measure.REQUEST_P99, missed, name, delays.getValueAtPercentile(99)));
-                figures.add(Results.time(Measure.REQUEST_P999, missed, name, delays.getValueAtPercentile(99.9)));
-                figures.add(Results.time(Measure.REQUEST_MAXIMUM, missed, name, delays.getMaxValue()));
-            }
-        });
+    private void record(Traffic traffic, int missed) {
+        Histogram delays = traffic.delays();
+        String name = contender.name();
+        figures.add(Results.time(Measure.REQUEST_MEDIAN, missed, name, delays.getValueAtPercentile(50)));
+        figures.add(Results.time(Measure.REQUEST_P99, missed, name, delays.getValueAtPercentile(99)));
+        figures.add(Results.time(Measure.REQUEST_P999, missed, name, delays.getValueAtPercentile(99.9)));
+        figures.add(Results.time(Measure.REQUEST_MAXIMUM, missed, name, delays.getMaxValue()));
     }
 }

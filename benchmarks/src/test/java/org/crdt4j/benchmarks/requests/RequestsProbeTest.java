@@ -7,9 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
+import org.crdt4j.benchmarks.report.Figure;
+import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.PerformancePage;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.report.Section;
@@ -24,17 +29,33 @@ final class RequestsProbeTest {
 
     @ParameterizedTest
     @EnumSource
-    void nodes_catchUp_andFillTheirColumnsOfThePage(RequestsProbe.Contender contender) throws IOException {
+    void nodes_catchUp_andFillTheirColumnOfThePage(RequestsProbe.Contender contender) throws IOException {
+        Duration brief = Duration.ofMillis(300);
         Results results =
-                new Results(RequestsProbe.measure(contender, new RequestsProbe.Extent(200, Duration.ofSeconds(1))));
-        List<String> columns = contender == RequestsProbe.Contender.OURS
-                ? List.of("OURS", "CASES", "FLOOR")
-                : List.of(contender.name());
+                new Results(RequestsProbe.measure(contender, new RequestsProbe.Extent(200, brief, brief, brief)));
         List<PerformancePage.Cell> cells = PerformancePage.read().cells().stream()
-                .filter(cell -> cell.measure().section() == Section.REQUESTS && columns.contains(cell.contender()))
+                .filter(cell -> cell.measure().section() == Section.REQUESTS
+                        && cell.contender().equals(contender.name()))
                 .toList();
         assertEquals(cells.size(), results.figures().size());
         cells.forEach(cell -> assertTrue(cell.in(results).isPresent(), cell::toString));
+    }
+
+    @Test
+    void activity_countsCollections_andTheBytesOfAThreadThatHasEnded() throws InterruptedException {
+        int bytes = 50_000_000;
+        AtomicReference<byte[]> kept = new AtomicReference<>(new byte[4 * bytes]);
+        JvmActivity activity = new JvmActivity();
+        Thread thread = new Thread(() -> kept.set(new byte[bytes]));
+        thread.start();
+        thread.join();
+        System.gc();
+        Map<Measure, Double> figures = new Results(activity.figures("OURS"))
+                .figures().stream().collect(Collectors.toMap(Figure::measure, Figure::value));
+
+        double allocated = figures.getOrDefault(Measure.QUIET_GARBAGE, 0.0);
+        assertTrue(allocated >= bytes && allocated < 4.0 * bytes, figures::toString);
+        assertTrue(figures.getOrDefault(Measure.QUIET_COLLECTIONS, 0.0) >= 1, figures::toString);
     }
 
     @Test

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.requests;
+
+import com.google.gson.JsonArray;
+import com.sun.management.GarbageCollectionNotificationInfo;
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.management.JMException;
+import javax.management.Notification;
+import javax.management.NotificationEmitter;
+import javax.management.openmbean.CompositeData;
+import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.benchmarks.report.Results;
+
+/** Counts what the whole JVM does during a phase, and what can therefore delay a request: collections, allocation and compilation. */
+final class JvmActivity {
+
+    private record Counts(long collections, long bytes, long compilerMillis, long processorNanos) {
+        static Counts now() {
+            return new Counts(
+                    ManagementFactory.getGarbageCollectorMXBeans().stream()
+                            .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                            .sum(),
+                    allocatedBytes(),
+                    ManagementFactory.getCompilationMXBean().getTotalCompilationTime(),
+                    ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime());
+        }
+    }
+
+    private final AtomicLong pauseMillis = new AtomicLong();
+    private final AtomicLong longestMillis = new AtomicLong();
+    private Counts start = Counts.now();
+
+    /** Starts to count. That loads many classes, so create it before the warm-up. */
+    JvmActivity() {
+        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+            ((NotificationEmitter) collector).addNotificationListener((event, unused) -> collected(event), null, null);
+        }
+    }
+
+    private void collected(Notification event) {
+        if (event.getType().equals(GarbageCollectionNotificationInfo.GARBAGE_COLLECTION_NOTIFICATION)) {
+            var collection = GarbageCollectionNotificationInfo.from((CompositeData) event.getUserData());
+            long millis = collection.getGcInfo().getDuration();
+            pauseMillis.addAndGet(millis);
+            longestMillis.accumulateAndGet(millis, Math::max);
+        }
+    }
+
+    /** Forgets what has happened so far. */
+    void restart() {
+        start = Counts.now();
+        pauseMillis.set(0);
+        longestMillis.set(0);
+    }
+
+    /** Returns the figures since the start or the restart, in the format of {@link Results}. */
+    JsonArray figures(String contender) {
+        Counts end = Counts.now();
+        JsonArray figures = new JsonArray();
+        figures.add(Results.count(Measure.QUIET_COLLECTIONS, 0, contender, end.collections - start.collections));
+        figures.add(Results.time(Measure.QUIET_PAUSES, 0, contender, nanos(pauseMillis.get())));
+        figures.add(Results.time(Measure.QUIET_LONGEST_PAUSE, 0, contender, nanos(longestMillis.get())));
+        figures.add(Results.entry(Measure.QUIET_GARBAGE, 0, contender, end.bytes - start.bytes));
+        figures.add(
+                Results.time(Measure.QUIET_COMPILER, 0, contender, nanos(end.compilerMillis - start.compilerMillis)));
+        figures.add(Results.time(Measure.QUIET_PROCESSOR, 0, contender, end.processorNanos - start.processorNanos));
+        return figures;
+    }
+
+    private static long nanos(long millis) {
+        return TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    /* This attribute includes the threads that have ended. Later updates of JDK 17 have it, but their API has no method for it. */
+    private static long allocatedBytes() {
+        try {
+            return (Long) ManagementFactory.getPlatformMBeanServer()
+                    .getAttribute(ManagementFactory.getThreadMXBean().getObjectName(), "TotalThreadAllocatedBytes");
+        } catch (JMException e) {
+            throw new IllegalStateException("this JDK does not count allocated bytes; use its newest update", e);
+        }
+    }
+}
