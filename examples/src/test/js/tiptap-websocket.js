@@ -23,8 +23,13 @@ provider.messageHandlers[messageAuth] = () => { notice.textContent = 'Not saved'
 
 const discard = Object.assign(document.createElement('button'), { textContent: 'Discard my copy' })
 discard.onclick = () => copy.clearData().then(() => location.reload())
-// The page "Collaborative editors" shows the next line.
-provider.on('connection-close', event => { if (event?.code === 4410) document.body.append(discard) })
+copy.whenSynced.then(() => copy.db.addEventListener('versionchange', () => copy.destroy()))
+// The page "Collaborative editors" shows the next call.
+provider.on('connection-close', event => {
+  if (event?.code !== 4410) return
+  provider.disconnectBc() // or other tabs would get the old content from this one
+  document.body.append(discard)
+})
 
 // This line is for LocalCopyInBrowserTest.
 Object.assign(window, { copy, discard, editor, notice, provider, ydoc })

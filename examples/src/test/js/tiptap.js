@@ -28,6 +28,7 @@ window.editor = new Editor({
 // The page "Collaborative editors" shows the next three blocks.
 const discard = Object.assign(document.createElement('button'), { textContent: 'Discard my copy' })
 discard.onclick = () => copy.clearData().then(() => location.reload())
+copy.whenSynced.then(() => copy.db.addEventListener('versionchange', () => copy.destroy()))
 provider.on('close', ({ event }) => { if (event.reason === 'the document was deleted') document.body.append(discard) })
 
 const notice = document.body.appendChild(document.createElement('p'))

@@ -139,6 +139,20 @@ final class LocalCopyInBrowserTest {
     }
 
     @Test
+    void tab_goesOnSaving_whenAnotherTabDiscardsTheirCopy() throws Exception {
+        server.document("notes").delete();
+        returnAndDiscardTheCopy();
+        releaseAndAwait("");
+
+        // This is what clearData() of the other tab does.
+        window.evaluate("indexedDB.deleteDatabase('notes').onsuccess = () => { window.isDiscarded = true }; 0");
+        window.await("window.isDiscarded");
+        window.evaluate("editor.commands.insertContentAt(1, 'new')");
+
+        awaitStored("<paragraph>new</paragraph>");
+    }
+
+    @Test
     void documentThatStartsAgainFromItsRow_getsNoOldText() throws Exception {
         spaces.space("doc/notes").delete();
         row = "row";
@@ -175,6 +189,7 @@ final class LocalCopyInBrowserTest {
         awaitFirstAnswer();
         window.evaluate("release()");
         window.await("discard.isConnected && editor.getText().includes('secret')");
+        assertEquals("false", window.evaluate("String(Boolean(provider.bcconnected))"), "it talks to other tabs");
         window.evaluate("window.isOld = true; discard.click()");
         window.await("!window.isOld");
         awaitFirstAnswer();

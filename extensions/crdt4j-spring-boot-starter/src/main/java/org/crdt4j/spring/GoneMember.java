@@ -43,7 +43,7 @@ final class GoneMember {
             node.retire(id);
         }
         retired.removeAll(replica.version().origins());
-        LOGGER.log(Level.INFO, "{0} has retired {1} at a request to the actuator", replica.name(), id);
+        LOGGER.log(Level.INFO, "{0} has retired {1} at a request to the actuator for {2}", replica.name(), retired, id);
         return Map.of("retired", retired.stream().map(ReplicaId::toString).toList());
     }
 
@@ -74,8 +74,10 @@ final class GoneMember {
         List<MemberStatus> members = node == null ? List.of() : node.members();
         for (MemberStatus member : members) {
             if (member.state().isPresent() && isUsedBy(member.id())) {
-                throw new IllegalStateException(id + " belongs to the member " + member.name()
-                        + ", which is present; stop it first, and wait until it is listed as DEAD or LEFT");
+                throw new IllegalStateException(
+                        id + " belongs to the member " + member.name() + " at " + member.address()
+                                + ", which is present, and may have taken that ID over from a member that has left; stop it first,"
+                                + " and wait until " + member.id() + " is listed as DEAD or LEFT");
             }
         }
     }
