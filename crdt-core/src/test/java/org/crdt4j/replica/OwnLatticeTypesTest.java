@@ -19,7 +19,7 @@ import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A replica holds a lattice type of the application, whose code can throw or be slow. */
 class OwnLatticeTypesTest {
@@ -35,6 +35,9 @@ class OwnLatticeTypesTest {
     private final Replica eu = Replica.builder("eu").type(type).storage(disk).open();
     private final Replica us = Replica.builder("us").type(type).open();
     private int reads;
+    private Runnable failure = () -> {
+        throw new ArithmeticException("no report");
+    };
 
     /** The best score of each player. It cannot report one particular score of the player 0. */
     private final class Scores extends LatticeCrdt<LatticeValue<Map<Integer, Optional<Integer>>>, Integer> {
@@ -63,7 +66,7 @@ class OwnLatticeTypesTest {
                 LatticeValue<Map<Integer, Optional<Integer>>> after) {
             int points = after.value().get(0).orElseThrow();
             if (points == UNREPORTABLE) {
-                throw new ArithmeticException("no report");
+                failure.run();
             }
             return points;
         }
@@ -110,8 +113,13 @@ class OwnLatticeTypesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void transactionWhoseReportThrows_isAppliedWhole_andTheExceptionIsLogged(boolean isLocal) {
+    @CsvSource({"true,false", "false,false", "true,true", "false,true"})
+    void transactionWhoseReportThrows_isAppliedWhole_andTheExceptionIsLogged(boolean isLocal, boolean isError) {
+        if (isError) {
+            failure = () -> {
+                throw new AssertionError("no report");
+            };
+        }
         List<Integer> heard = listen();
         us.onPush(eu::receive);
 
