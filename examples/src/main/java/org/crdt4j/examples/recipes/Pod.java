@@ -60,6 +60,10 @@ public final class Pod implements AutoCloseable {
             }
         }
         node.leave(); // with a storage, call close() instead
+        long unconfirmed = node.unconfirmedAtClose();
+        if (unconfirmed > 0) { // the log may have ended before a shutdown hook does
+            System.err.println("No other pod has confirmed " + unconfirmed + " changes of this one.");
+        }
         node.replica().close();
     }
 

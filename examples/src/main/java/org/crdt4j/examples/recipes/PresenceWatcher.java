@@ -64,7 +64,7 @@ public final class PresenceWatcher implements AutoCloseable {
         if (isOnline ? online.add(user) : online.remove(user)) {
             try {
                 listener.accept(user, isOnline);
-            } catch (RuntimeException failure) { // the other users are still reported
+            } catch (Throwable failure) { // the other users are still reported
                 LOG.log(Logger.Level.WARNING, "A listener of presence has failed.", failure);
             }
         }

@@ -87,6 +87,9 @@ final class RecipeCasesTest {
         try (CapturedLog log = new CapturedLog(PresenceWatcher.class.getName())) {
             new PresenceWatcher(two, (user, isOnline) -> {
                 heard.add(user + " " + isOnline);
+                if (user.equals("bob")) {
+                    throw new AssertionError("no socket is known");
+                }
                 throw new IllegalStateException("the socket is closed");
             });
             pass(LEASE);

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.recipes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +67,24 @@ final class RecipesOnNodesTest {
         GossipNode fresh = nodes.start(nodes.builder("new"));
         assertThrows(IllegalStateException.class, () -> new Pod(fresh, Duration.ofMillis(1)));
         assertTrue(fresh.isClosed());
+    }
+
+    @Test
+    void podThatReachesNoOther_printsItsUnconfirmedChanges() throws InterruptedException {
+        GossipNode node = nodes.start(nodes.builder("alone"));
+        Pod pod = new Pod(node, WAIT);
+        new FeatureFlags(node.replica(), node::hasData).set("new-checkout", "true");
+
+        PrintStream console = System.err;
+        var printed = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(printed, true, UTF_8));
+        try {
+            pod.close();
+        } finally {
+            System.setErr(console);
+        }
+
+        assertTrue(printed.toString(UTF_8).contains("No other pod has confirmed 1 changes"), printed.toString(UTF_8));
     }
 
     @Test
