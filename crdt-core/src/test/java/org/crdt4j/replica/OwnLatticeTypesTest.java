@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeCrdt;
@@ -35,6 +38,7 @@ class OwnLatticeTypesTest {
     private final Replica eu = Replica.builder("eu").type(type).storage(disk).open();
     private final Replica us = Replica.builder("us").type(type).open();
     private int reads;
+    private UnaryOperator<Map<Integer, Optional<Integer>>> view = TreeMap::new;
     private Runnable failure = () -> {
         throw new ArithmeticException("no report");
     };
@@ -57,7 +61,7 @@ class OwnLatticeTypesTest {
         @Override
         public Map<Integer, Optional<Integer>> value() {
             reads++;
-            return new TreeMap<>(state().value());
+            return view.apply(state().value());
         }
 
         @Override
@@ -138,6 +142,22 @@ class OwnLatticeTypesTest {
         eu.object("best", type).update(scores -> scores.enter(1, 95));
         assertEverywhere(95);
         assertEquals(List.of(40, 95), heard);
+    }
+
+    @Test
+    void audit_acceptsAValueWhoseEntriesCannotBeListed() {
+        view = scores -> new AbstractMap<>() {
+            @Override
+            public Set<Entry<Integer, Optional<Integer>>> entrySet() {
+                throw new UnsupportedOperationException("this view only looks keys up");
+            }
+        };
+        us.object("best", type).update(scores -> scores.enter(1, 7));
+        Talk.exchange(us, eu);
+
+        Talk.deliver(us, eu, us.audit().orElseThrow());
+
+        assertEquals(0, eu.stats().divergences());
     }
 
     @Test
