@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * replica has is at all of them exactly once, or a replica still refuses a peer.
  *
  * <p>The repair is not guaranteed, as docs/operate/storage.md says. If replicas have refused each other and a disk is then given up,
- * an operation can depend on one that no replica has any more. It waits for ever, and a counter lacks exactly the operations that wait.
+ * an operation can depend on one that no replica has any more. It never takes effect, and a counter lacks exactly the operations that wait.
  */
 class RestoreSimulationTest {
 
@@ -48,7 +48,7 @@ class RestoreSimulationTest {
     }
 
     @Test
-    void operationWhosePredecessorWasOnAGivenUpDisk_waitsForEver() {
+    void operationWhosePredecessorWasOnAGivenUpDisk_neverTakesEffect() {
         Cluster cluster = new Cluster(1016888657, true);
 
         assertTrue(cluster.hasRefused && !cluster.isRefusing);

@@ -42,7 +42,7 @@ final class OtherSettingsTest {
             new Settings(Lateness.of(ofHours(6)), ofDays(7)),
             new Settings(new Lateness(ofDays(3), ofHours(2)), ofDays(30)));
 
-    /** A service that is deployed anew before each step, and then runs that step twice. */
+    /** A service that is deployed again before each step, and then runs that step twice. */
     private static final class Service {
         final Lateness lateness;
         final Duration keep;

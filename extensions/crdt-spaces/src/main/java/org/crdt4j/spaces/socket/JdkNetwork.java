@@ -76,7 +76,7 @@ final class JdkNetwork implements ClientNetwork {
 
     /**
      * Finds an end of the connection that the JDK does not report. If the stream ends while a listener is being called, the JDK stops reading
-     * and tells nobody, but writes still fail. So a few writes follow the last frame of the server. They expect no answer, and so cannot end a
+     * and calls no listener, but writes still fail. So a few writes follow the last frame of the server. They expect no answer, and so cannot end a
      * connection that is only slow.
      */
     private static final class Probes {

@@ -110,7 +110,7 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
     }
 
     @Test
-    void recordOfADeletionThatDidNotHappen_refusesNobody() {
+    void recordOfADeletionThatDidNotHappen_refusesNoPage() {
         copyAfterTyping("first");
         delete();
         DeletionRecords records = new DeletionRecords.InStore(first().spaces());
