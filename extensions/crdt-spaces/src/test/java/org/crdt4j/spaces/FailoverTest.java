@@ -206,6 +206,27 @@ final class FailoverTest {
         }
     }
 
+    /** The process cannot tell which primary has answered a read that came after its last commit. */
+    @Test
+    void standbyFromBeforeTheLease_dropsTheChangesOfASpaceThatWasLoadedSinceTheLastCommit() {
+        try (Shop shop = new Shop()) {
+            Store standby = new MemoryStore();
+            shop.store("ann", "milk");
+            CompletableFuture<Void> tea = shop.add("ann", "tea");
+            CompletableFuture<Void> rice = shop.add("bob", "rice");
+
+            shop.line.failOverTo(standby);
+            shop.commitAll();
+
+            done(tea);
+            assertEquals(Set.of("milk", "tea"), items(standby, "ann"));
+            assertThrows(CompletionException.class, () -> done(rice));
+            assertEquals(1, shop.losses.size());
+            assertEquals(LostChangesException.Reason.FENCED, shop.losses.get(0).reason());
+            assertTrue(shop.losses.get(0).copy().set("items").contains("rice"));
+        }
+    }
+
     @Test
     void lostCommits_areReported_alsoIfTheirSpacesWereUnloaded_orWrittenByOthersSince() {
         try (Shop shop = new Shop()) {
