@@ -59,6 +59,16 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
     }
 
     @Test
+    void theNamesWithThePrefixOfDocuments_haveNoRecord() {
+        dublin.document(NAME).apply(template(1));
+        dublin.document("other").apply(template(2));
+
+        delete();
+
+        assertEquals(List.of("doc/other"), replicas.get(0).names("doc/").toList());
+    }
+
+    @Test
     void deletingADocumentThatDoesNotExist_leavesNoRecord() {
         delete();
 
