@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.PerformancePage.Cell;
 
-/** The rows of the README, and the two sentences that are computed from them. */
+/** The rows of the README, and the sentences that are computed from them. */
 public final class Headline {
 
     private static final String PEKKO = "PEKKO";
@@ -37,18 +37,24 @@ public final class Headline {
 
     /** Returns the sentence on how crdt4j compares with Pekko and plain Java. */
     static String sentence(Results results) {
+        return comparison(results)
+                .map(words ->
+                        "When it changes a state-based counter, set or map, " + words + ", which replicates nothing.")
+                .orElse("The comparison with Pekko and plain Java is not measured.");
+    }
+
+    private static Optional<String> comparison(Results results) {
         Optional<List<Double>> pekko = all(cellsOf(PEKKO), cell -> cell.ratioIn(results));
         Optional<List<Double>> plain =
                 all(cellsOf(Comparison.FLOOR), cell -> cell.ratioIn(results).map(ratio -> 1 / ratio));
         if (pekko.isEmpty() || plain.isEmpty()) {
-            return "The comparison with Pekko and plain Java is not measured.";
+            return Optional.empty();
         }
-        return "When it changes a counter, a set or a map, crdt4j is " + range(pekko.get())
-                + " times as fast as Pekko Distributed Data, and takes " + range(plain.get())
-                + " times as long as plain Java, which replicates nothing.";
+        return Optional.of("crdt4j is " + range(pekko.get()) + " times as fast as Pekko Distributed Data, and takes "
+                + range(plain.get()) + " times as long as plain Java");
     }
 
-    /** Returns the sentence on how well two runs agree. They are compared only if they have measured the same code in the same place. */
+    /** Returns the sentences on how well two runs agree. The runs are compared only if they have measured the same code in the same place. */
     static String agreement(SuiteResult result, Optional<SuiteResult> repeat) {
         return repeat.filter(second -> originOf(second).equals(originOf(result)))
                 .flatMap(second -> agreement(result.results(), second.results()))
@@ -61,15 +67,15 @@ public final class Headline {
                 CELLS.stream(),
                 cell -> difference(
                         cell.in(first).map(Figure::value), cell.in(second).map(Figure::value)));
-        Optional<List<Double>> ratios = all(
-                Stream.concat(cellsOf(PEKKO), cellsOf(Comparison.FLOOR)),
-                cell -> difference(cell.ratioIn(first), cell.ratioIn(second)));
-        if (times.isEmpty() || ratios.isEmpty()) {
+        Optional<String> comparison = comparison(second);
+        if (times.isEmpty() || comparison.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("Two whole runs of the README's three rows agree within " + percent(times.get())
-                + " in every time, and within " + percent(ratios.get()) + " in the ratios to Pekko and plain Java;"
-                + " ratios carry over to other machines, while times do not.");
+        List<Double> ascending = times.get();
+        return Optional.of("In two whole runs of the README's three rows, half of the cells agree within "
+                + percent(ascending.get((ascending.size() - 1) / 2)) + ", and all within "
+                + percent(ascending.get(ascending.size() - 1)) + ". The tables show the first run. In the second, "
+                + comparison.get() + ". Ratios carry over roughly to other machines, while times do not.");
     }
 
     private static List<List<String>> originOf(SuiteResult result) {
@@ -97,8 +103,8 @@ public final class Headline {
         return first.flatMap(one -> second.map(other -> 100 * Math.abs(one - other) / Math.min(one, other)));
     }
 
-    private static String percent(List<Double> ascending) {
-        return Math.max(1, (long) Math.ceil(ascending.get(ascending.size() - 1))) + " %";
+    private static String percent(double difference) {
+        return Math.max(1, (long) Math.ceil(difference)) + " %";
     }
 
     private static String range(List<Double> ascending) {

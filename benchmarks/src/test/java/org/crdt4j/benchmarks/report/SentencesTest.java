@@ -51,18 +51,19 @@ class SentencesTest {
     @Test
     void headline_hasTheRangeOfTheRatios_ifAllRowsAreMeasured() {
         assertEquals(
-                "When it changes a counter, a set or a map, crdt4j is 4 to 8.5 times as fast as Pekko Distributed Data,"
-                        + " and takes 4 to 10 times as long as plain Java, which replicates nothing.",
+                "When it changes a state-based counter, set or map, crdt4j is 4 to 8.5 times as fast as Pekko"
+                        + " Distributed Data, and takes 4 to 10 times as long as plain Java, which replicates nothing.",
                 Headline.sentence(readme("aaa", FIRST).results()));
         assertTrue(Headline.sentence(readme("aaa", 10, 2, 60).results()).endsWith("is not measured."));
     }
 
     @Test
-    void agreement_namesTheLargestDifferenceOfATime_andOfARatio() {
+    void agreement_namesTheMedianAndTheLargestDifference_andTheRatiosOfTheSecondRun() {
         SuiteResult second = readme("aaa", 15, 3, 99, 1_350, 150, 36, 600, 1_350, 300, 30, 2_500, 1_350);
         String sentence = Headline.agreement(readme("aaa", FIRST), Optional.of(second));
 
-        assertTrue(sentence.matches(".* within 65 % in every time, and within 1[01] % in the ratios .*"), sentence);
+        assertTrue(sentence.contains("half of the cells agree within 50 %, and all within 65 %."), sentence);
+        assertTrue(sentence.contains("In the second, crdt4j is 4 to 8.3 times as fast"), sentence);
     }
 
     @Test
