@@ -223,14 +223,19 @@ final class CacheTest {
         cache.release(first);
     }
 
+    /** A value that is decoded while the previous one leaves may be dropped and decoded again, so the test does not count the decodings. */
     @Test
     void valuesAboveTheBudget_areDecodedAndLoadedOneAtATime() {
-        AtomicInteger inHeap = new AtomicInteger();
+        AtomicInteger decoding = new AtomicInteger();
         List<CompletableFuture<Void>> uses = new ArrayList<>();
         for (String key : List.of("a", "b", "c")) {
-            decodeInTurn(key, 500, () -> assertEquals(1, inHeap.incrementAndGet()));
+            decodeInTurn(key, 500, () -> {
+                assertEquals(1, decoding.incrementAndGet());
+                assertTrue(cache.bytes() < 500, "another large value is loaded");
+                decoding.decrementAndGet();
+            });
             uses.add(acquireElsewhere(key).thenAccept(value -> {
-                inHeap.decrementAndGet();
+                assertEquals(List.of(value), cache.values());
                 cache.release(value);
             }));
         }
