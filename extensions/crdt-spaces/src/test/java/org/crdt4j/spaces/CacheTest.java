@@ -227,6 +227,7 @@ final class CacheTest {
     @Test
     void valuesAboveTheBudget_areDecodedAndLoadedOneAtATime() {
         AtomicInteger decoding = new AtomicInteger();
+        AtomicInteger begun = new AtomicInteger();
         List<CompletableFuture<Void>> uses = new ArrayList<>();
         for (String key : List.of("a", "b", "c")) {
             decodeInTurn(key, 500, () -> {
@@ -234,10 +235,25 @@ final class CacheTest {
                 assertTrue(cache.bytes() < 500, "another large value is loaded");
                 decoding.decrementAndGet();
             });
-            uses.add(acquireElsewhere(key).thenAccept(value -> {
-                assertEquals(List.of(value), cache.values());
-                cache.release(value);
-            }));
+            var decode = loads.get(key);
+            loads.put(key, (value, admit) -> {
+                begun.incrementAndGet();
+                until(() -> begun.get() >= 3); // all three have room for their estimate
+                decode.accept(value, admit);
+            });
+        }
+        for (String key : List.of("a", "b", "c")) {
+            uses.add(acquireElsewhere(key)
+                    .thenAcceptAsync(
+                            value -> {
+                                until(() -> events.stream()
+                                                .filter(event -> event.startsWith("close"))
+                                                .count()
+                                        >= 2);
+                                assertEquals(List.of(value), cache.values());
+                                cache.release(value);
+                            },
+                            task -> new Thread(task).start()));
         }
 
         done(CompletableFuture.allOf(uses.toArray(CompletableFuture<?>[]::new)));
