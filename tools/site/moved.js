@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Keeps the addresses of pages that have become a part of another page.
+// Keeps the addresses of pages that have become a part of another page, and of sections that were renamed or moved.
 import { posix as path } from 'node:path';
 import { write } from './files.js';
 
@@ -9,6 +9,36 @@ export const MOVED = {
   'docs/operate/upgrade.html': 'docs/reference/compatibility.html#upgrading',
   'docs/reference/configuration.html': 'docs/reference/limits.html#configuration-and-limits',
 };
+
+// These pages still exist, but no longer have these anchors.
+export const MOVED_SECTIONS = {
+  'docs/eventual-consistency.html': {
+    'ride-positions': 'docs/eventual-consistency.html#four-systems',
+    'pending-payments': 'docs/eventual-consistency.html#four-systems',
+    'a-feed': 'docs/eventual-consistency.html#four-systems',
+    'a-warehouse': 'docs/eventual-consistency.html#four-systems',
+  },
+  'docs/reference/performance.html': {
+    'the-heap-of-elements-and-small-objects': 'docs/reference/performance.html#memory-and-snapshots',
+    'an-object': 'docs/reference/performance.html#memory-and-snapshots',
+    'an-update': 'docs/reference/performance.html#updates-through-a-replica',
+    'a-record': 'docs/reference/performance.html#documents-or-map-values',
+    'a-node': 'docs/reference/performance.html#gossip',
+    'a-plain-set': 'benchmarks/figures.html#a-plain-set',
+    'a-sketch': 'benchmarks/figures.html#a-sketch',
+    'a-bulk-write': 'benchmarks/figures.html#a-bulk-write',
+    'an-event': 'benchmarks/figures.html#classes-for-late-events',
+    'a-checkout': 'benchmarks/figures.html#a-checkout',
+    'a-cold-start': 'benchmarks/figures.html#a-cold-start',
+  },
+};
+
+/** Returns the entries for the head of a page that send the browser on from its old anchors. */
+export function movedSectionsHead(page, base) {
+  const moves = Object.entries(MOVED_SECTIONS[page] ?? {}).map(([old, now]) => [`#${old}`, base + now]);
+  if (moves.length === 0) return [];
+  return [['script', {}, `for (const [old, now] of ${JSON.stringify(moves)}) if (location.hash === old) location.replace(now);`]];
+}
 
 /** Writes a page at each old address of the built site, which sends the browser on. */
 export function writeMovedPages(site) {

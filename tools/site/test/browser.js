@@ -5,7 +5,7 @@ import { execSync } from 'node:child_process';
 import { after, test } from 'node:test';
 import { chromium } from 'playwright-core';
 import { filesBelow, repository, target } from '../files.js';
-import { MOVED } from '../moved.js';
+import { MOVED, MOVED_SECTIONS } from '../moved.js';
 import { OLDER_RELEASES } from '../pages.js';
 import { serve } from '../serve.js';
 
@@ -140,6 +140,21 @@ visit('desktop', 'the old address of a moved page leads to its content', async p
   await page.goto(`${url}docs/reference/configuration.html#codec`);
   await page.waitForURL(`${url}docs/reference/limits.html#codec`);
   await page.waitForSelector('h2#codec');
+});
+
+visit('desktop', 'the old anchor of a renamed or moved section leads to its content', async page => {
+  for (const [file, sections] of Object.entries(MOVED_SECTIONS)) {
+    for (const [old, now] of Object.entries(sections)) {
+      // A visitor comes from another site, so the browser loads the page anew.
+      await page.goto('about:blank');
+      await page.goto(`${url}${file}#${old}`, { waitUntil: 'commit' });
+      await page.waitForURL(url + now);
+      await page.waitForFunction(anchor => {
+        const top = document.getElementById(anchor)?.getBoundingClientRect().top;
+        return top >= 0 && top < innerHeight;
+      }, now.split('#')[1]);
+    }
+  }
 });
 
 visit('desktop', 'the table of all types fits, and its classes lead to their Javadoc', async (page, screenshot) => {
