@@ -145,7 +145,7 @@ visit('desktop', 'the old address of a moved page leads to its content', async p
 visit('desktop', 'the old anchor of a renamed or moved section leads to its content', async page => {
   for (const [file, sections] of Object.entries(MOVED_SECTIONS)) {
     for (const [old, now] of Object.entries(sections)) {
-      // A visitor comes from another site, so the browser loads the page anew.
+      // A visitor comes from another site, so the browser loads the whole page.
       await page.goto('about:blank');
       await page.goto(`${url}${file}#${old}`, { waitUntil: 'commit' });
       await page.waitForURL(url + now);
