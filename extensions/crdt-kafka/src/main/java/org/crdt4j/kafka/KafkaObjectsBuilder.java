@@ -65,6 +65,8 @@ public final class KafkaObjectsBuilder {
      * pod in a StatefulSet. By default each start is a new instance, which adds an entry to every object that it changes, and
      * about 21 characters to the read token of each such shard.
      *
+     * <p><b>A fixed name in a Kubernetes Deployment loses unconfirmed changes</b>, because a rolling update runs the old and the new pod at once.
+     *
      * @param newInstance the name
      */
     public KafkaObjectsBuilder instance(String newInstance) {
