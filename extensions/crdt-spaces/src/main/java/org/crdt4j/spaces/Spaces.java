@@ -3,6 +3,7 @@ package org.crdt4j.spaces;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.replica.Subscription;
@@ -157,6 +158,17 @@ public final class Spaces implements AutoCloseable {
     /** {@return the figures for metrics and health checks} */
     public SpacesStats stats() {
         return engine.spaces.stats();
+    }
+
+    /**
+     * Returns why these spaces cannot be sure that their background work is complete, or nothing while they are sure. They survive a passing lack
+     * of heap or threads, and usually repair what it has interrupted. This names the first {@link Error} that they could not repair. They go on
+     * working, and the result stays until they are opened again, which is the remedy.
+     *
+     * @since 1.4.0
+     */
+    public Optional<String> threadFailure() {
+        return engine.threads.failure.get();
     }
 
     /**

@@ -12,16 +12,14 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Delayed;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.ScheduledTasks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,13 +123,8 @@ final class IdleClientTest {
     }
 
     private void passMinute() {
-        ScheduledThreadPoolExecutor timer = spaces.engine.threads.timer;
         for (int second = 1; second <= 60; second++) {
-            for (Runnable task : List.copyOf(timer.getQueue())) {
-                if (((Delayed) task).getDelay(TimeUnit.HOURS) > 0 && timer.remove(task)) {
-                    task.run(); // a poll, which is due each second by default
-                }
-            }
+            ScheduledTasks.runThoseDueAfter(Duration.ofHours(1), spaces.engine.threads.timer); // the polls
             server.tick(Duration.ofSeconds(1));
             boolean isBeat = second % 15 == 0;
             cable.fire(delay -> isBeat || delay.toSeconds() < 15);

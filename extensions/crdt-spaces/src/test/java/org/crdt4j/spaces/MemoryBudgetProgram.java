@@ -81,8 +81,8 @@ final class MemoryBudgetProgram {
     /* Returns what is freed when the spaces are unloaded. The timer ends first, since a round of upkeep may refer to unloaded spaces. */
     private static long heapOf(Spaces spaces) {
         until(spaces.engine.snapshots::isIdle);
-        spaces.engine.threads.timer.shutdown();
-        until(spaces.engine.threads.timer::isTerminated);
+        spaces.engine.threads.timer.close();
+        spaces.engine.threads.timer.awaitEnd(Long.MAX_VALUE);
         List<WeakReference<Object>> loaded = spaces.engine.spaces.cache.values().stream()
                 .map(WeakReference<Object>::new)
                 .toList();

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
+import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.crdt4j.replica.host.HostedTwins;
@@ -12,6 +11,7 @@ import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.Jobs;
+import org.crdt4j.spaces.threads.Workers;
 
 /** The work that open spaces do at intervals. Thread-safe. */
 public final class Upkeep {
@@ -26,7 +26,7 @@ public final class Upkeep {
     private final Settings settings;
     private final Cache<String, LoadedSpace> cache;
     private final Reader reader;
-    private final ScheduledExecutorService timer;
+    private final Workers timer;
     private final Diagnostics diagnostics;
     private final Jobs quickJobs;
     private final Jobs thoroughJobs;
@@ -34,12 +34,7 @@ public final class Upkeep {
     /* used by one round at a time */
     private long rounds;
 
-    public Upkeep(
-            Settings settings,
-            LoadedSpaces spaces,
-            ScheduledExecutorService timer,
-            Executor readers,
-            Diagnostics diagnostics) {
+    public Upkeep(Settings settings, LoadedSpaces spaces, Workers timer, Executor readers, Diagnostics diagnostics) {
         this.settings = settings;
         cache = spaces.cache;
         reader = spaces.reader;
@@ -52,30 +47,28 @@ public final class Upkeep {
     public void start() {
         long poll = settings.poll().toNanos();
         long idle = settings.idle().toNanos();
-        repeat(poll, poll, "the store cannot be polled now", reader::poll);
+        repeat(poll, "the store cannot be polled now", reader::poll);
         long trim = Math.max(SHORTEST_NANOS, Math.min(LONGEST_NANOS, idle / 2));
-        repeat(trim, trim, "spaces cannot be unloaded now", cache::trim);
-        repeat(LONGEST_NANOS, LONGEST_NANOS, "the upkeep has failed", this::maintainAll);
+        repeat(trim, "spaces cannot be unloaded now", cache::trim);
+        repeat(LONGEST_NANOS, "the upkeep has failed", this::maintainAll);
     }
 
     /** Runs further work as often as the store is polled. */
     public void pollWith(Runnable work) {
-        repeat(settings.poll().toNanos(), settings.poll().toNanos(), "the store cannot be polled now", work);
+        repeat(settings.poll().toNanos(), "the store cannot be polled now", work);
     }
 
     /** Makes up for hints that were missed. A space that is loaded later has missed none. */
     public void pollNow() {
         if (!cache.values().isEmpty()) {
-            timer.execute(() -> attempt("the store cannot be polled now", reader::poll));
+            timer.after(
+                    "polling the store", Duration.ZERO, () -> attempt("the store cannot be polled now", reader::poll));
         }
     }
 
-    private void repeat(long delay, long interval, String problem, Runnable work) {
-        Runnable round = () -> {
-            long took = attempt(problem, work);
-            repeat(Math.max(interval, PAUSE_FACTOR * took), interval, problem, work);
-        };
-        Future<?> unused = timer.schedule(round, delay, TimeUnit.NANOSECONDS);
+    private void repeat(long interval, String problem, Runnable work) {
+        Duration pause = Duration.ofNanos(interval);
+        timer.repeatPaced("the upkeep", pause, pause, () -> Math.max(interval, PAUSE_FACTOR * attempt(problem, work)));
     }
 
     /* returns how long it took, unless it failed: that time was spent waiting */

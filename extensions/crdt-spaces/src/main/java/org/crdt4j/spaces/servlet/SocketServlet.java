@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
@@ -130,6 +131,18 @@ public final class SocketServlet extends HttpServlet {
             return container;
         }
         throw new ServletException("this servlet container has no Jakarta WebSocket; add its module for WebSockets");
+    }
+
+    /**
+     * Returns why the sockets of this servlet cannot be sure that their background work is complete, or nothing while they are sure. This names
+     * the first {@link Error} that they could not repair, and stays until the servlet is started again. The spaces or editors behind the
+     * endpoint have a method of the same name for their own threads.
+     *
+     * @since 1.4.0
+     */
+    public Optional<String> threadFailure() {
+        Links open = links;
+        return open == null ? Optional.empty() : open.threadFailure();
     }
 
     /** Closes all sockets, with a code after which clients reconnect. */

@@ -1,58 +1,97 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.threads;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** One kind of background work by the name of a space. Requests are merged, and one thread at a time works on a name. Thread-safe. */
 public final class Jobs {
 
-    /** The queue of a name. It is kept while it has runs that wait or are under way. */
-    private record Pending(SerialQueue queue, int runs) {}
-
-    private final Map<String, Pending> byName = new ConcurrentHashMap<>();
-
-    /* the names with a run that has not begun yet */
-    private final Set<String> waiting = ConcurrentHashMap.newKeySet();
+    /* The monitor has no rank: any thread may take it, and nothing is called under it. A job is kept while it waits or runs. */
+    @GuardedBy("this")
+    private final Map<String, Job> byName = new HashMap<>();
 
     private final Executor executor;
     private final Consumer<String> work;
     private final Consumer<Throwable> failed;
 
+    /** Creates the jobs. A run that fails is not repeated. */
     public Jobs(Executor executor, Consumer<String> work, Consumer<Throwable> failed) {
         this.executor = executor;
         this.work = work;
         this.failed = failed;
     }
 
-    /** Ensures that the work for a space is done by a run that begins after this call. */
+    /** Ensures that the work for a space is done by a run that begins after this call. If it lacks heap, it throws and changes nothing. */
     public void request(String space) {
-        if (waiting.add(space)) {
-            Pending pending = byName.compute(
-                    space,
-                    (name, before) -> before == null
-                            ? new Pending(SerialQueue.on(executor), 1)
-                            : new Pending(before.queue, before.runs + 1));
-            pending.queue.execute(() -> run(space));
+        Job job;
+        synchronized (this) {
+            job = byName.get(space);
+            if (job != null) {
+                job.isWanted = true;
+                return;
+            }
+            job = new Job(space);
+            try {
+                byName.put(space, job);
+            } catch (Error noHeap) { // a map grows after it has taken the entry
+                byName.remove(space);
+                throw noHeap;
+            }
         }
+        job.handOver.run();
     }
 
-    private void run(String space) {
-        waiting.remove(space);
-        try {
-            work.accept(space);
-        } catch (Throwable failure) {
-            failed.accept(failure);
-        } finally {
-            byName.computeIfPresent(
-                    space, (name, before) -> before.runs == 1 ? null : new Pending(before.queue, before.runs - 1));
-        }
+    public synchronized boolean isIdle() {
+        return byName.isEmpty();
     }
 
-    public boolean isIdle() {
-        return waiting.isEmpty() && byName.isEmpty();
+    private final class Job implements Runnable {
+
+        final String space;
+        final Retry handOver = new Retry(() -> executor.execute(this));
+
+        /* whether a request has come since the last run began; it is used under the monitor */
+        boolean isWanted;
+
+        Job(String space) {
+            this.space = space;
+        }
+
+        @Override
+        public void run() {
+            synchronized (Jobs.this) {
+                isWanted = false;
+            }
+            try {
+                work.accept(space);
+            } catch (Throwable failure) {
+                tell(failure);
+            } finally {
+                if (goesOn()) {
+                    handOver.run();
+                }
+            }
+        }
+
+        private void tell(Throwable failure) {
+            try {
+                failed.accept(failure);
+            } catch (Throwable untold) {
+                Workers.nearest(executor).taskFailed(untold, true);
+            }
+        }
+
+        private boolean goesOn() {
+            synchronized (Jobs.this) {
+                if (!isWanted) {
+                    byName.remove(space);
+                }
+                return isWanted;
+            }
+        }
     }
 }

@@ -2,7 +2,7 @@
 package org.crdt4j.spaces.threads;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayDeque;
+import java.util.LinkedList;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -13,16 +13,23 @@ import org.jspecify.annotations.Nullable;
  * Runs tasks one at a time, in the order in which they were added. Each task sees what the earlier ones wrote, so state that only the tasks
  * use needs no lock. No lock is held while a task runs, and an empty queue has no thread. Thread-safe.
  *
- * <p>What a task throws is logged, unless the task runs within the call that added it.
+ * <p>What a task throws goes to the {@link ThreadFailure} of the pool, unless the task runs within the call that added it. If a method lacks the
+ * heap to add a task, it throws and changes nothing. A task that has been added runs.
  */
 public final class SerialQueue implements Executor {
 
     /* null if the threads that add tasks run them */
     private final @Nullable Executor executor;
 
-    /* The monitor has no rank: any thread may take it, and nothing is called under it. */
+    private final @Nullable Retry askForTurn;
+    private final @Nullable Runnable repair;
+
+    /* The monitor has no rank: any thread may take it, and nothing is called under it. An ArrayDeque that lacks the heap to grow loses all. */
+    @SuppressWarnings("JdkObsolete")
     @GuardedBy("this")
-    private final Queue<Runnable> tasks = new ArrayDeque<>(2);
+    private final Queue<Runnable> tasks = new LinkedList<>();
+
+    private volatile boolean needsRepair;
 
     @GuardedBy("this")
     private @Nullable Thread runner;
@@ -34,18 +41,28 @@ public final class SerialQueue implements Executor {
     @GuardedBy("this")
     private int waitingThreads;
 
-    private SerialQueue(@Nullable Executor executor) {
+    private SerialQueue(@Nullable Executor executor, @Nullable Runnable repair) {
         this.executor = executor;
+        this.repair = repair;
+        askForTurn = executor == null ? null : new Retry(() -> executor.execute(this::takeTurn));
     }
 
     /** Returns a queue that borrows the threads of an executor, which must not refuse tasks. Busy queues take turns there. */
     public static SerialQueue on(Executor executor) {
-        return new SerialQueue(executor);
+        return new SerialQueue(executor, null);
+    }
+
+    /**
+     * Like {@link #on(Executor)}, for an owner that can repair its state. After an {@link Error} or a shortage has ended a task, the repair runs
+     * as a task of this queue before any other, and again for as long as it lacks heap. A shortage then counts as survived.
+     */
+    public static SerialQueue on(Executor executor, Runnable repair) {
+        return new SerialQueue(executor, repair);
     }
 
     /** Returns a queue without an executor. A thread that finds it idle runs its own task, and then those that others have added meanwhile. */
     public static SerialQueue direct() {
-        return new SerialQueue(null);
+        return new SerialQueue(null, null);
     }
 
     /** Adds a task, and never waits for another thread. */
@@ -60,9 +77,23 @@ public final class SerialQueue implements Executor {
             tasks.add(task);
             needsTurn = schedule();
         }
-        if (needsTurn) {
-            executor.execute(this::takeTurn);
+        askForTurnIf(needsTurn);
+    }
+
+    private void askForTurnIf(boolean isNeeded) {
+        if (isNeeded && askForTurn != null) {
+            askForTurn.run();
         }
+    }
+
+    /** Lets the repair run before any further task, because work outside this queue was interrupted. This needs no heap. */
+    public void requestRepair() {
+        boolean needsTurn;
+        synchronized (this) {
+            needsRepair = repair != null;
+            needsTurn = schedule();
+        }
+        askForTurnIf(needsTurn);
     }
 
     /** Runs a task on the current thread if the queue is idle, which saves a change of threads. Otherwise it adds the task. */
@@ -75,7 +106,7 @@ public final class SerialQueue implements Executor {
             runner = Thread.currentThread();
         }
         try {
-            task.run();
+            runForCaller(task);
         } finally {
             endTurn();
         }
@@ -90,10 +121,23 @@ public final class SerialQueue implements Executor {
         RankedLock.checkNoneHeld("a thread waits for a queue");
         int earlier = awaitTurn();
         try {
-            runTasks(earlier);
-            task.run();
+            for (int left = earlier; left > 0; left--) {
+                repairIfNeeded();
+                runNext();
+            }
+            repairIfNeeded();
+            runForCaller(task);
         } finally {
             endTurn();
+        }
+    }
+
+    private void runForCaller(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error failure) {
+            boolean unused = isToBeRepaired(failure);
+            throw failure;
         }
     }
 
@@ -106,23 +150,24 @@ public final class SerialQueue implements Executor {
         return CompletableFuture.runAsync(task, mayRunHere ? this::executeHereIfIdle : this);
     }
 
-    /** Returns a trigger that adds a task unless it is waiting already. Each use of the trigger is followed by a run that begins after it. */
+    /** Returns a trigger that adds a task unless it is waiting already. Each use of the trigger is followed by a run that begins after it, also without heap. */
     public Runnable coalescing(Runnable task) {
         AtomicBoolean isWaiting = new AtomicBoolean();
         Runnable once = () -> {
             isWaiting.set(false);
             task.run();
         };
+        Retry add = new Retry(() -> execute(once));
         return () -> {
             if (!isWaiting.getAndSet(true)) {
-                execute(once);
+                add.run();
             }
         };
     }
 
     /** Returns whether no task runs or waits. */
     public synchronized boolean isIdle() {
-        return runner == null && tasks.isEmpty();
+        return runner == null && tasks.isEmpty() && !needsRepair;
     }
 
     /** Returns whether the current thread is within a task of this queue. */
@@ -132,7 +177,7 @@ public final class SerialQueue implements Executor {
 
     @GuardedBy("this")
     private boolean schedule() {
-        boolean needsTurn = runner == null && !isScheduled && !tasks.isEmpty();
+        boolean needsTurn = runner == null && !isScheduled && (needsRepair || !tasks.isEmpty());
         isScheduled |= needsTurn;
         return needsTurn;
     }
@@ -147,8 +192,41 @@ public final class SerialQueue implements Executor {
             runner = Thread.currentThread();
             count = tasks.size();
         }
-        runTasks(count);
-        endTurn();
+        try {
+            for (int left = count; left > 0; left--) {
+                repairUntilDone();
+                runNext();
+            }
+            repairUntilDone();
+        } finally {
+            endTurn();
+        }
+    }
+
+    /* Only a thread of the executor waits for heap. Any other may be the one that holds it. */
+    private void repairUntilDone() {
+        for (int failures = 0; needsRepair; failures++) {
+            try {
+                repairIfNeeded();
+            } catch (Throwable failure) {
+                Workers.nearest(executor).taskFailed(failure, needsRepair);
+                Shortage.pause(failures);
+            }
+        }
+    }
+
+    private void repairIfNeeded() {
+        if (needsRepair && repair != null) {
+            needsRepair = false;
+            try {
+                repair.run();
+            } catch (RuntimeException | Error failure) {
+                if (Shortage.isCauseOf(failure)) {
+                    needsRepair = true;
+                }
+                throw failure;
+            }
+        }
     }
 
     private synchronized int awaitTurn() {
@@ -157,7 +235,7 @@ public final class SerialQueue implements Executor {
         while (runner != null) {
             try {
                 wait();
-            } catch (InterruptedException interruption) {
+            } catch (Throwable interruption) { // or the lack of heap for that exception
                 isInterrupted = true;
             }
         }
@@ -169,10 +247,21 @@ public final class SerialQueue implements Executor {
         return tasks.size();
     }
 
-    private void runTasks(int count) {
-        for (int left = count; left > 0; left--) {
-            Workers.runLogged(next());
+    private void runNext() {
+        Runnable task = next();
+        try {
+            task.run();
+        } catch (Throwable failure) {
+            Workers.nearest(executor).taskFailed(failure, isToBeRepaired(failure));
         }
+    }
+
+    private boolean isToBeRepaired(Throwable failure) {
+        boolean isRepaired = repair != null && (failure instanceof Error || Shortage.isCauseOf(failure));
+        if (isRepaired) {
+            needsRepair = true;
+        }
+        return isRepaired;
     }
 
     private synchronized Runnable next() {
@@ -194,10 +283,10 @@ public final class SerialQueue implements Executor {
                     break;
                 }
             }
-            runTasks(count);
+            for (; count > 0; count--) {
+                runNext();
+            }
         }
-        if (needsTurn && executor != null) {
-            executor.execute(this::takeTurn);
-        }
+        askForTurnIf(needsTurn);
     }
 }

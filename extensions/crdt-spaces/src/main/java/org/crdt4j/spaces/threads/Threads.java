@@ -5,9 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
@@ -51,10 +48,13 @@ public final class Threads {
     /** Visits the spaces whose data is due to expire. A task that blocks here delays no other. It drops tasks after {@link #close}. */
     public final Executor expiry;
 
-    public final ScheduledThreadPoolExecutor timer;
+    /** Runs the delayed and repeated tasks. */
+    public final Workers timer;
+
+    /** Gets what the tasks of all these threads throw. */
+    public final ThreadFailure failure;
 
     private final String prefix;
-    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
     private final List<Workers> pools = new ArrayList<>();
     private final Workers snapshotPool;
 
@@ -65,8 +65,9 @@ public final class Threads {
      */
     public Threads(String name, BiFunction<String, Executor, Executor> choice) {
         prefix = NAMES + name + "-";
-        timer = new ScheduledThreadPoolExecutor(TIMERS, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
-        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        failure = new ThreadFailure(
+                "the spaces '" + name + "'", "Close the spaces and open them again, or restart the process");
+        timer = pool("timer", TIMERS);
         callbacks = choice.apply("callbacks", pool("callbacks", Integer.MAX_VALUE));
         connections = choice.apply("connections", pool("connections", CONNECTIONS));
         client = choice.apply("client", SerialQueue.on(connections));
@@ -78,35 +79,26 @@ public final class Threads {
     }
 
     private Workers pool(String role, int limit) {
-        Workers pool = new Workers(prefix + role, limit);
+        Workers pool = new Workers(prefix + role, limit, failure);
         pools.add(pool);
         return pool;
     }
 
     private Executor untilClosed(Workers pool) {
         return task -> {
-            if (!timer.isShutdown()) {
+            if (!timer.isClosed()) {
                 pool.execute(task);
             }
         };
     }
 
     public void startWriter(Runnable task) {
-        daemons(WRITER).newThread(task).start();
+        pool(WRITER, 1).loop("storing changes", task);
     }
 
     /** Returns whether a thread is the writer of some spaces. */
     public static boolean isWriter(Thread thread) {
         return thread.getName().startsWith(NAMES) && thread.getName().endsWith("-" + WRITER);
-    }
-
-    private ThreadFactory daemons(String role) {
-        return task -> {
-            Thread thread = new Thread(task, prefix + role);
-            thread.setDaemon(true);
-            thread.setContextClassLoader(loader);
-            return thread;
-        };
     }
 
     /** Waits briefly for the snapshots that are due. Otherwise a log that only short-lived processes write would grow forever. */
@@ -117,7 +109,6 @@ public final class Threads {
 
     /** Lets the threads end. None is interrupted, since that would break a connection of the application's pool. */
     public void close() {
-        timer.shutdown();
         pools.forEach(Workers::close);
     }
 }

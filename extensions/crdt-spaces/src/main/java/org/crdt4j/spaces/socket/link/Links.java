@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket.link;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,7 +15,9 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.memory.UploadShares;
 import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.threads.ThreadFailure;
 import org.crdt4j.spaces.threads.Workers;
+import org.jspecify.annotations.Nullable;
 
 /** The open WebSockets of one endpoint, with the timer and the memory that they share. Thread-safe. */
 public final class Links implements AutoCloseable {
@@ -34,6 +36,8 @@ public final class Links implements AutoCloseable {
     /** Runs what may block or call a session. */
     final Executor executor;
 
+    final ThreadFailure failure;
+
     /**
      * A quick message is handled on the thread that has read it, which saves a change of threads. A listener may block that thread, so only a few
      * are used in this way, and further messages go to the workers of their endpoint.
@@ -47,12 +51,8 @@ public final class Links implements AutoCloseable {
     private final long allBytes;
     private final long bytesForWriters;
 
-    /* This starts no thread until it gets a task. */
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, THREAD_NAME);
-        thread.setDaemon(true);
-        return thread;
-    });
+    /* a pool of its own, so that sockets which block cannot hold up the ticks */
+    private volatile @Nullable Workers timer;
 
     private final CountDownLatch allEnded = new CountDownLatch(1);
     private volatile boolean closing;
@@ -65,6 +65,11 @@ public final class Links implements AutoCloseable {
      * @param incompleteBytes the memory for all large messages that have arrived in part, or are not handled yet
      */
     Links(SocketEndpoint endpoint, Executor executor, long incompleteBytes) {
+        this(endpoint, executor, incompleteBytes, newFailure());
+    }
+
+    private Links(SocketEndpoint endpoint, Executor executor, long incompleteBytes, ThreadFailure failure) {
+        this.failure = failure;
         this.endpoint = endpoint;
         this.executor = executor;
         this.freeBytes = new AtomicLong(incompleteBytes);
@@ -74,10 +79,22 @@ public final class Links implements AutoCloseable {
 
     /** Starts the timer of an endpoint. */
     public static Links start(SocketEndpoint endpoint) {
-        Links links = new Links(endpoint, new Workers(THREAD_NAME, THREADS), HeapBudget.incompleteMessages());
-        long millis = 1000 / TICKS_A_SECOND;
-        var unused = links.timer.scheduleWithFixedDelay(links::tick, millis, millis, TimeUnit.MILLISECONDS);
+        ThreadFailure failure = newFailure();
+        Workers workers = new Workers(THREAD_NAME, THREADS, failure);
+        Links links = new Links(endpoint, workers, HeapBudget.incompleteMessages(), failure);
+        Workers timer = new Workers(THREAD_NAME, 1, failure);
+        links.timer = timer;
+        timer.repeat("the periodic work of sockets", Duration.ofMillis(1000 / TICKS_A_SECOND), links::tick);
         return links;
+    }
+
+    private static ThreadFailure newFailure() {
+        return new ThreadFailure(LOG, "the sockets of an endpoint", "Restart the web server or the process");
+    }
+
+    /** Returns the first failure of the threads of these sockets that could not be repaired. */
+    public Optional<String> threadFailure() {
+        return failure.get();
     }
 
     /** Returns the link for a socket that has just opened. {@link Link#open} starts its session. */
@@ -152,13 +169,15 @@ public final class Links implements AutoCloseable {
         beginClosing();
         try {
             boolean unusedEnded = allEnded.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-            timer.shutdown();
-            boolean unused = timer.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
-            timer.shutdown();
             Thread.currentThread().interrupt();
         }
-        if (executor instanceof Workers workers) {
+        end(timer);
+        end(executor);
+    }
+
+    private void end(@Nullable Executor pool) {
+        if (pool instanceof Workers workers) {
             workers.close();
             workers.awaitEnd(deadline - System.nanoTime());
         }
