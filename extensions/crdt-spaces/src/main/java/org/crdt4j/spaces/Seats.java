@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
@@ -21,6 +22,7 @@ import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.AuthorMarks;
+import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 
@@ -56,6 +58,21 @@ public final class Seats {
     public Seat take(String space) {
         host.checkMayWait("serving a space");
         return new Seat(host, host.acquire(Store.checkSpace(space)));
+    }
+
+    /**
+     * Runs code on a short-lived replica with what the store has of a space. The space is not loaded, so this needs no room in the memory.
+     *
+     * @param substitute decodes the objects of the registered type that has the same name
+     * @param code gets the replica, and how often the space was deleted
+     */
+    public void readStored(String space, CrdtType<?, ?, ?> substitute, ObjIntConsumer<Replica> code) {
+        host.checkMayWait("reading a space");
+        LogRead read = new LogRead(host.store(), Store.checkSpace(space), 0);
+        try (Replica copy = host.settings().replicaWith(space, substitute).open()) {
+            LogRead.Refused unused = read.applyTo(copy); // a loaded space lacks such an entry too
+            code.accept(copy, read.head.generation());
+        }
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.ForeignClasses;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
@@ -45,10 +46,19 @@ public record Settings(
         return HostSettings.copy(replica(space, 0));
     }
 
+    /** Like {@link #replica(String)}, with a type that takes the place of the registered one with the same name. */
+    public ReplicaBuilder replicaWith(String space, CrdtType<?, ?, ?> substitute) {
+        return HostSettings.copy(
+                configure(Replica.builder(PrintableText.escape(space)).type(substitute), 0));
+    }
+
     /** Returns the builder of the replica of a loaded space. It has a random identity until it resumes that of a lease. */
     public ReplicaBuilder replica(String space, int recentEventBytes) {
-        ReplicaBuilder builder = HostSettings.withIdentities(
-                Replica.builder(PrintableText.escape(space)).codec(codec), Settings::newIdentity);
+        return configure(Replica.builder(PrintableText.escape(space)), recentEventBytes);
+    }
+
+    private ReplicaBuilder configure(ReplicaBuilder named, int recentEventBytes) {
+        ReplicaBuilder builder = HostSettings.withIdentities(named.codec(codec), Settings::newIdentity);
         HostSettings.share(builder, foreignClasses);
         twins.adopt(builder);
         builder.recentEventBytes(recentEventBytes);
