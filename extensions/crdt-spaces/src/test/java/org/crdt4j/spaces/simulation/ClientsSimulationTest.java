@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
  * Clients, servers and their stores on virtual time, against a {@link Model}. {@link Seeds} selects stories, and one that fails leaves its trace in {@code target/simulation}. The seed
  * decides what happens when; keys and identities are drawn by the product, so a rare failure may need some runs.
  *
- * <p>Two servers and three clients meet lost frames, killed and closed processes, changed rights, deletions and restores. Nothing confirmed may
- * be lost, and no frame may exceed the rights of its user. A seed also draws an upload rule, {@code initialize}, {@code timeToLive}
+ * <p>Two servers and three clients meet lost frames, killed and closed processes, changed rights and dates, deletions and restores. Nothing confirmed may
+ * be lost, no removal may be undone, and no frame may exceed the rights of its user. A seed also draws an upload rule, {@code initialize}, {@code timeToLive}
  * and {@code forgetAfter}.
  */
 @Tag("slow")

@@ -17,6 +17,7 @@ final class Edits {
         return space.updateAndGet(all -> new Model.View(
                 new TreeSet<>(all.<String>set("done").elements()),
                 new TreeSet<>(all.<String>set("items").elements()),
+                new TreeSet<>(all.<String, Integer>map("map").snapshot().keySet()),
                 new TreeSet<>(all.<String>set("notes").elements()),
                 all.text("text").toString(),
                 all.counter("count").value(),
@@ -43,6 +44,7 @@ final class Edits {
             if (kind < 6) {
                 edit.adds = true;
                 all.<String>set("items").add(edit.word);
+                all.<String, Integer>map("map").put(edit.word, place);
                 all.<String>set("notes").add(edit.word);
                 all.text("text")
                         .insert(
@@ -57,10 +59,12 @@ final class Edits {
                 edit.removed = Set.of(word);
                 int from = seen.text().indexOf(word);
                 all.<String>set("items").remove(word);
+                all.map("map").remove(word);
                 all.text("text").delete(from, from + word.length());
             } else if (kind == 8) {
                 edit.removedNotes = seen.notes();
                 all.set("notes").delete();
+                all.map("map").delete();
             }
         });
     }

@@ -21,19 +21,26 @@ final class Model {
     static final long NEVER = Long.MAX_VALUE;
 
     /** What a replica shows of a space. {@code done} has the words of all edits that it has. */
-    record View(Set<String> done, Set<String> items, Set<String> notes, String text, long count, int pictures) {}
+    record View(
+            Set<String> done,
+            Set<String> items,
+            Set<String> keys,
+            Set<String> notes,
+            String text,
+            long count,
+            int pictures) {}
 
     /** One change of a user, which has a word of its own. */
     static final class Edit {
         final String author;
         final String space;
         final String word;
-        /** Whether it adds its word to the items, the text and the notes. */
+        /** Whether it adds its word to the items, the map, the text and the notes. */
         boolean adds;
 
         long amount;
         int pictures;
-        /** What it removes from the items and the text, and the notes that it saw when it deleted that object. */
+        /** What it removes from the items, the map and the text, and the notes that it saw when it deleted these and the map. */
         Set<String> removed = Set.of();
 
         Set<String> removedNotes = Set.of();
@@ -148,7 +155,10 @@ final class Model {
         Set<String> notes = new TreeSet<>(items);
         present.forEach(edit -> items.removeAll(edit.removed));
         present.forEach(edit -> notes.removeAll(edit.removedNotes));
+        Set<String> keys = new TreeSet<>(items);
+        keys.retainAll(notes);
         assertEquals(items, view.items, where + ": the set");
+        assertEquals(keys, view.keys, where + ": the map, whose writes have times");
         assertEquals(notes, view.notes, where + ": the set that is deleted now and then");
         assertEquals(present.stream().mapToLong(edit -> edit.amount).sum(), view.count, where + ": the counter");
         assertEquals(present.stream().mapToInt(edit -> edit.pictures).sum(), view.pictures, where + ": the large set");

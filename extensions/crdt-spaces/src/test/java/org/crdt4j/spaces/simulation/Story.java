@@ -39,6 +39,7 @@ final class Story {
         RESTORED_DATABASE,
         RESTORED_FILE,
         WRONG_CLOCK,
+        DATE_BACK_AND_FORTH,
         SNAPSHOT,
         UNLOADING,
         LONG_PAUSE,
@@ -51,7 +52,7 @@ final class Story {
             Mishap.RIGHTS, Mishap.RESET, Mishap.RESTORED_FILE, Mishap.RESTORED_DATABASE, Mishap.DELETED_SPACE);
 
     private static final Set<Mishap> AS_ONE_STATE =
-            EnumSet.of(Mishap.WRONG_CLOCK, Mishap.RESTORED_DATABASE, Mishap.LARGE_EDIT);
+            EnumSet.of(Mishap.WRONG_CLOCK, Mishap.DATE_BACK_AND_FORTH, Mishap.RESTORED_DATABASE, Mishap.LARGE_EDIT);
 
     /* A process is closed more often during these. */
     private static final Set<Mishap> OF_STORES =
@@ -167,7 +168,14 @@ final class Story {
     /* A refusal of changes that are sent as one state takes all of them, so stories that can cause such a state write nothing that is refused. */
     private void useOptions(String author, Space space, boolean isClient) {
         SplittableRandom choice = world.agenda.random(author + " options");
-        options.initialize(author, space);
+        try {
+            options.initialize(author, space);
+        } catch (IllegalStateException refusal) { // a server has not noticed yet that a restore has undone a deletion
+            if (!wasRestored || !refusal.getMessage().endsWith("try again")) {
+                throw refusal;
+            }
+            world.count("initial content to try again");
+        }
         if (options.expires && choice.nextInt(4) == 0) {
             space.set(Options.BRIEF).add(author);
         }
@@ -201,6 +209,7 @@ final class Story {
                     model.fileRestored(device.name);
                 });
             case WRONG_CLOCK -> device.skew = Duration.ofMinutes(random.nextInt(-90, 90));
+            case DATE_BACK_AND_FORTH -> editAtAnotherDate(device, space);
             case UNLOADING -> run.stepped().unload();
             case LONG_PAUSE -> {
                 world.pass(4_000);
@@ -212,6 +221,31 @@ final class Story {
             case SNAPSHOT -> run.stepped().snapshot(space);
             case PRESENCE ->
                 device.run.space(space).sync().showPresence(Map.of("at", Model.stamp(space) + model.moment()));
+        }
+    }
+
+    /* Others edit meanwhile, so they may remove what the device has written before. A short pause can also bring its clock back to those writes. */
+    private void editAtAnotherDate(World.Device device, String space) {
+        if (random.nextBoolean()) {
+            device.isOffline = true;
+            faults.disconnect(device);
+        }
+        world.count(device.isOffline ? "dates set offline" : "dates set online");
+        Duration before = device.skew;
+        Duration change = Duration.ofSeconds(any(List.of(65, 75, 3_600, 86_400, 400 * 86_400)));
+        device.skew = random.nextInt(3) == 0 ? before.plus(change) : before.minus(change);
+        String setting = "  its clock is off by " + device.skew + (device.isOffline ? ", offline" : "");
+        world.note(() -> setting);
+        try {
+            for (int edits = 1 + random.nextInt(3); edits > 0; edits--) {
+                World.Server server = any(world.servers);
+                edit(server.name, server.run.space(space), false, 0);
+                edit(device.name, device.run.space(space), true, 0);
+                world.pass(random.nextInt(random.nextInt(4) == 0 ? 8_000 : 100));
+            }
+        } finally {
+            device.skew = random.nextBoolean() ? before : Duration.ZERO;
+            device.isOffline &= random.nextBoolean();
         }
     }
 

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -30,6 +31,8 @@ import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients when a store goes back, a clock is wrong, or much time passes. */
 final class RestoresAndClocksTest {
@@ -271,6 +274,46 @@ final class RestoresAndClocksTest {
         done(list.sync().confirm(() -> list.<String>register("title").assign("second")));
         assertEquals(
                 Optional.of("second"), server.space("list").register("title").value());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDateThatIsSetBackUndoesNoRemoval(boolean isOffline) {
+        ann.space("list").map("jobs").put("mow", "open");
+        ann.synced("list");
+        if (isOffline) {
+            ann.goOffline("list");
+        }
+        stored(server.space("list"), () -> server.space("list").map("jobs").delete());
+
+        ann.cable().skew = Duration.ofDays(-1);
+        ann.space("list").map("jobs").put("rake", "open");
+        ann.cable().skew = Duration.ZERO;
+        if (isOffline) {
+            ann.goOnline();
+        }
+
+        assertEquals(Map.of("rake", "open"), ann.synced("list").map("jobs").snapshot());
+        assertEquals(Map.of("rake", "open"), server.space("list").map("jobs").snapshot());
+    }
+
+    /* The server tells its time only now and then, so the last writes that it has taken are later than that time. */
+    @Test
+    void aClockThatWasSetBackUndoesNoRemovalWhileItCatchesUp() {
+        ann.synced("list");
+        ann.cable().skew = Duration.ofSeconds(25);
+        ann.space("list").map("jobs").put("mow", "open");
+        ann.synced("list");
+        ann.goOffline("list");
+        stored(server.space("list"), () -> server.space("list").map("jobs").delete());
+
+        for (int seconds = -120; seconds <= 0; seconds += 10) {
+            ann.cable().skew = Duration.ofSeconds(seconds);
+            ann.space("list").map("jobs").put("rake", "open");
+        }
+        ann.goOnline();
+
+        assertEquals(Map.of("rake", "open"), ann.synced("list").map("jobs").snapshot());
     }
 
     @Test
