@@ -26,6 +26,9 @@ final class SettingFailureAnalyzer implements FailureAnalyzer, Ordered {
             if (cause instanceof BindException binding && isOfValues(binding.getName())) {
                 return ofValues(binding);
             }
+            if (cause.getClass().getName().startsWith("org.yaml.snakeyaml.")) {
+                return SecretInYaml.analyze(cause);
+            }
             if (cause instanceof IllegalArgumentException && isOfUnlistedClass(cause)) {
                 return new FailureAnalysis(
                         "A bean has written a value that cannot be stored: " + cause.getMessage(),
