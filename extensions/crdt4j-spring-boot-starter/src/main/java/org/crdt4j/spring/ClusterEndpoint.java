@@ -17,6 +17,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.lang.Nullable;
 
 /**
  * Shows the cluster and the objects to an operator, and offers the calls for a member that is gone. It answers with plain maps, which
@@ -55,9 +56,15 @@ class ClusterEndpoint {
         return report;
     }
 
-    /** Answers {@code POST /actuator/crdt4j/retire} and {@code /reclaimRights}. A refusal is a response, since Spring hides the text of an exception. */
+    /**
+     * Answers {@code POST /actuator/crdt4j/retire} and {@code /reclaimRights}. A refusal is a response, since Spring hides the text of an exception.
+     *
+     * @param alone whether rights may be reclaimed although the node has no peer
+     */
     @WriteOperation
-    public WebEndpointResponse<Map<String, Object>> operate(@Selector String operation, String id) {
+    @SuppressWarnings("deprecation") // only this Nullable makes a parameter optional in both Spring Boot 3 and 4
+    public WebEndpointResponse<Map<String, Object>> operate(
+            @Selector String operation, String id, @Nullable Boolean alone) {
         boolean retires = operation.equals("retire");
         if (!retires && !operation.equals("reclaimRights")) {
             return refusal(WebEndpointResponse.STATUS_NOT_FOUND, "the operations are retire and reclaimRights");
@@ -75,7 +82,8 @@ class ClusterEndpoint {
                 replica,
                 node.get().orElse(null));
         try {
-            return new WebEndpointResponse<>(retires ? gone.retire() : gone.reclaimRights(showsNames));
+            return new WebEndpointResponse<>(
+                    retires ? gone.retire() : gone.reclaimRights(Boolean.TRUE.equals(alone), showsNames));
         } catch (IllegalArgumentException | IllegalStateException refused) {
             return refusal(CONFLICT, String.valueOf(refused.getMessage()));
         }

@@ -47,10 +47,10 @@ final class GoneMember {
         return Map.of("retired", retired.stream().map(ReplicaId::toString).toList());
     }
 
-    Map<String, Object> reclaimRights(boolean showsNames) {
+    Map<String, Object> reclaimRights(boolean mayBeAlone, boolean showsNames) {
         refuseIfPresent();
         if (node != null) {
-            catchUp(node);
+            catchUp(node, mayBeAlone);
             refuseIfPresent();
         }
         Map<String, BigInteger> rights = replica.reclaimRights(id);
@@ -89,13 +89,19 @@ final class GoneMember {
     }
 
     /* A peer may know of sales that this replica has not seen yet. */
-    private static void catchUp(GossipNode node) {
+    private static void catchUp(GossipNode node, boolean mayBeAlone) {
         if (node.isClosed() || !node.hasData()) {
             throw new IllegalStateException(
                     "this instance is not ready, so it may not know what the member has spent; use an instance that is ready");
         }
+        int peers = node.peers().size();
+        if (peers == 0 && !mayBeAlone) {
+            throw new IllegalStateException(
+                    "this instance has no peer, so it may not know what the member has spent; wait until the other instances"
+                            + " are linked, or add \"alone\": true to the request if no other instance is left");
+        }
         try {
-            node.catchUp(node.peers().size(), CATCH_UP).join();
+            node.catchUp(peers, CATCH_UP).join();
         } catch (CompletionException tooFewPeers) {
             throw new IllegalStateException(
                     "this instance could not catch up with its peers, so it may not know what the member has spent; try again",

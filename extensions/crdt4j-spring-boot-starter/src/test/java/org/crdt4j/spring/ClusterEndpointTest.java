@@ -10,20 +10,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.node.NodeTimers;
+import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.TakeResult;
 import org.crdt4j.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** What the endpoint shows and does. The module checks/spring-modes tests it over HTTP. */
 @Tag("long")
@@ -150,24 +158,152 @@ final class ClusterEndpointTest {
             other.boundedCounter("stock").decrement(30);
             peer.confirm(1, LONG).join();
             for (String present : List.of(id, replica.id().toString())) {
-                assertEquals(409, endpoint.operate("reclaimRights", present).getStatus());
-                assertEquals(409, endpoint.operate("retire", present).getStatus());
+                assertEquals(
+                        409, endpoint.operate("reclaimRights", present, null).getStatus());
+                assertEquals(409, endpoint.operate("retire", present, null).getStatus());
             }
             assertEquals(Map.of(id, 1L), ObjectSizes.of(replica, false).get("rightHolders"));
         }
         Await.until("the member is dead", () -> member("other", "state").equals("DEAD"));
         assertEquals(
-                Map.of("retired", List.of(id)), endpoint.operate("retire", id).getBody());
+                Map.of("retired", List.of(id)),
+                endpoint.operate("retire", id, null).getBody());
         assertEquals(
                 Map.of("counters", 1, "rights", BigInteger.valueOf(70)),
-                endpoint.operate("reclaimRights", id).getBody());
+                endpoint.operate("reclaimRights", id, true).getBody());
         assertEquals(BigInteger.valueOf(70), replica.boundedCounter("stock").ownRights());
 
         assertEquals(
-                Map.of("retired", List.of()), endpoint.operate("retire", id).getBody());
+                Map.of("retired", List.of()),
+                endpoint.operate("retire", id, null).getBody());
         assertEquals(
                 Map.of("counters", 0, "rights", BigInteger.ZERO),
-                endpoint.operate("reclaimRights", id).getBody());
+                endpoint.operate("reclaimRights", id, true).getBody());
+    }
+
+    /** An instance with a storage, which a test can stop and start. */
+    private static final class Instance implements AutoCloseable {
+
+        final Replica data;
+        final GossipNode gossip;
+        final ClusterEndpoint actuator;
+
+        Instance(Path storage, GossipNode... seeds) {
+            data = Replica.builder(storage.getFileName().toString())
+                    .storage(DurableStorage.open(storage))
+                    .open();
+            gossip = builder(data)
+                    .seeds(Stream.of(seeds)
+                            .map(seed -> seed.address().toString())
+                            .toList())
+                    .start();
+            actuator = new ClusterEndpoint(data, () -> Optional.of(gossip), new LastLink(), false);
+        }
+
+        void awaitPeers(int peers) {
+            Await.until(
+                    "the peers are linked",
+                    () -> at(actuator.report(), "staleness", "peers").equals(peers));
+            Await.until("it has the data", gossip::hasData);
+        }
+
+        @Override
+        public void close() {
+            gossip.close();
+            data.close();
+        }
+    }
+
+    /* The operator has to wait until a member that has stopped is no longer listed as present. */
+    private static WebEndpointResponse<Map<String, Object>> whenGone(ClusterEndpoint at, String operation, String id) {
+        AtomicReference<WebEndpointResponse<Map<String, Object>>> answer = new AtomicReference<>();
+        Await.until("the member is gone", () -> {
+            answer.set(at.operate(operation, id, null));
+            return !answer.get().getBody().toString().contains("which is present");
+        });
+        return answer.get();
+    }
+
+    @Test
+    void salesThatOnlyAMissingPeerHas_areKnownOnceAllOtherInstancesArePeers(@TempDir Path folder) {
+        String gone;
+        try (Instance witness = new Instance(folder.resolve("witness"));
+                Instance seller = new Instance(folder.resolve("seller"), witness.gossip)) {
+            try (Instance heir = new Instance(folder.resolve("heir"), witness.gossip);
+                    Instance bystander = new Instance(folder.resolve("bystander"), witness.gossip)) {
+                List.of(seller, heir, bystander).forEach(instance -> instance.awaitPeers(3));
+                seller.data.boundedCounter("stock").increment(50);
+                seller.gossip.confirm(3, LONG).join();
+            }
+            seller.data.boundedCounter("stock").decrement(42);
+            seller.gossip.confirm(1, LONG).join();
+            gone = seller.data.id().toString();
+        }
+        try (Instance heir = new Instance(folder.resolve("heir"))) {
+            for (Boolean alone : Arrays.asList(null, false)) {
+                var refusal = heir.actuator.operate("reclaimRights", gone, alone);
+                assertEquals(409, refusal.getStatus());
+                assertTrue(refusal.getBody().toString().contains("\"alone\": true"), refusal.getBody()::toString);
+            }
+            try (Instance bystander = new Instance(folder.resolve("bystander"), heir.gossip)) {
+                List.of(heir, bystander).forEach(instance -> instance.awaitPeers(1));
+                heir.gossip.catchUp(1, LONG).join();
+                assertEquals(50, heir.data.boundedCounter("stock").value());
+                assertEquals(2, ((List<?>) heir.actuator.report().get("members")).size(), "the witness is not listed");
+                try (Instance witness = new Instance(folder.resolve("witness"), heir.gossip)) {
+                    List.of(heir, witness).forEach(instance -> instance.awaitPeers(2));
+                    assertEquals(
+                            Map.of("counters", 1, "rights", BigInteger.valueOf(8)),
+                            whenGone(heir.actuator, "reclaimRights", gone).getBody());
+                }
+            }
+        }
+    }
+
+    @Test
+    void rightsOfAMemberThatWasRetiredByMistake_canBeReclaimedAfterItsNextRestart(@TempDir Path folder)
+            throws InterruptedException {
+        ReplicaId retired;
+        try (Instance member = new Instance(folder.resolve("member"), node)) {
+            member.awaitPeers(1);
+            member.data.boundedCounter("stock").increment(50);
+            member.gossip.confirm(1, LONG).join();
+            member.data.boundedCounter("stock").decrement(8);
+            retired = member.data.id();
+        }
+        assertEquals(200, whenGone(endpoint, "retire", retired.toString()).getStatus());
+        try (Instance member = new Instance(folder.resolve("member"), node)) {
+            Await.until("it has a new ID", () -> !member.data.id().equals(retired));
+            member.awaitPeers(1);
+            member.gossip.confirm(1, LONG).join();
+            assertEquals(BigInteger.ZERO, member.data.boundedCounter("stock").ownRights());
+            assertEquals(
+                    409,
+                    endpoint.operate("reclaimRights", retired.toString(), null).getStatus());
+        }
+        try (Instance member = new Instance(folder.resolve("member"), node)) {
+            member.awaitPeers(1);
+            assertEquals(
+                    Map.of("counters", 1, "rights", BigInteger.valueOf(42)),
+                    whenGone(endpoint, "reclaimRights", retired.toString()).getBody());
+            assertEquals(TakeResult.TAKEN, member.data.boundedCounter("stock").take(42, LONG));
+            assertEquals(
+                    TakeResult.SOLD_OUT, member.data.boundedCounter("stock").take(1, LONG));
+        }
+    }
+
+    @Test
+    void instanceWithoutANode_reclaimsWithoutPeers() {
+        try (Replica gone = Replica.builder("gone").open();
+                Replica single = Replica.builder("single").open()) {
+            gone.boundedCounter("stock").increment(5);
+            single.receiveAll(gone.deltasSince(single.version()));
+            assertEquals(
+                    Map.of("counters", 1, "rights", BigInteger.valueOf(5)),
+                    new ClusterEndpoint(single, Optional::empty, new LastLink(), false)
+                            .operate("reclaimRights", gone.id().toString(), null)
+                            .getBody());
+        }
     }
 
     @Test
@@ -189,24 +325,25 @@ final class ClusterEndpointTest {
             peer.confirm(1, LONG).join();
             assertEquals(
                     409,
-                    endpoint.operate("reclaimRights", successor.id().toString()).getStatus());
+                    endpoint.operate("reclaimRights", successor.id().toString(), null)
+                            .getStatus());
             assertEquals(
                     409,
-                    endpoint.operate("reclaimRights", (String) member("second", "id"))
+                    endpoint.operate("reclaimRights", (String) member("second", "id"), null)
                             .getStatus());
-            endpoint.operate("reclaimRights", first.toString());
+            endpoint.operate("reclaimRights", first.toString(), null);
             assertEquals(BigInteger.ZERO, replica.boundedCounter("stock").ownRights());
         }
     }
 
     @Test
     void wrongRequests_areRefused() {
-        assertEquals(404, endpoint.operate("delete", "1f").getStatus());
+        assertEquals(404, endpoint.operate("delete", "1f", null).getStatus());
         for (String id : List.of("", "shop-1", "1f.", "1f.-1", "1".repeat(17), "1f." + "9".repeat(10))) {
-            assertEquals(400, endpoint.operate("retire", id).getStatus(), id);
+            assertEquals(400, endpoint.operate("retire", id, null).getStatus(), id);
         }
         node.close();
-        assertEquals(409, endpoint.operate("reclaimRights", "1f").getStatus());
+        assertEquals(409, endpoint.operate("reclaimRights", "1f", true).getStatus());
         assertEquals(true, endpoint.report().get("closed"));
     }
 }

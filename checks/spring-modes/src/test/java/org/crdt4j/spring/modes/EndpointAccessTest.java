@@ -53,6 +53,10 @@ final class EndpointAccessTest {
         }
     }
 
+    private static String withAlone(String body, String value) {
+        return body.replace("}", ", \"alone\": " + value + "}");
+    }
+
     private static int ownRights(ConfigurableApplicationContext application) {
         return application
                 .getBean(Replica.class)
@@ -128,13 +132,31 @@ final class EndpointAccessTest {
             HttpResponse<String> refusal = operator.post(PATH + "/retire", "{\"id\": \"shop-1\"}");
             assertEquals(400, refusal.statusCode());
             assertTrue(refusal.body().contains("not a replica ID"), refusal::body);
+            HttpResponse<String> withoutPeers = operator.post(PATH + "/reclaimRights", gone);
+            assertEquals(409, withoutPeers.statusCode());
+            assertTrue(withoutPeers.body().contains("has no peer"), withoutPeers::body);
+            assertEquals(
+                    409,
+                    operator.post(PATH + "/reclaimRights", withAlone(gone, "false"))
+                            .statusCode());
+            assertEquals(
+                    400,
+                    operator.post(PATH + "/reclaimRights", withAlone(gone, "\"perhaps\""))
+                            .statusCode());
             assertEquals(
                     "{\"counters\":1,\"rights\":100,\"rightsByCounter\":{\"stock/secret-name\":100}}",
-                    ok(operator.post(PATH + "/reclaimRights", gone)));
+                    ok(operator.post(PATH + "/reclaimRights", withAlone(gone, "true"))));
             assertEquals(100, ownRights(application));
             assertEquals(
                     gone.replace("id\": ", "retired\":[").replace("}", "]}"),
                     ok(operator.post(PATH + "/retire", gone)));
+        }
+    }
+
+    @Test
+    void olderOptInOfSpring_alsoAllowsTheOperations() throws Exception {
+        try (ConfigurableApplicationContext application = start(EXPOSED, "--management.endpoint.crdt4j.enabled=true")) {
+            ok(json(application).as("operator").post(PATH + "/retire", strandRights(application)));
         }
     }
 
