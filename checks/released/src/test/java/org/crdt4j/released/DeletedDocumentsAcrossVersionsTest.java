@@ -1,21 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.released;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.crdt4j.released.LocalCopies.written;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.WebSocket;
-import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.yjs.YDocument;
-import org.crdt4j.yjs.wire.ByteOutput;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,13 +18,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server of 1.2.0, which knows no record of deleted documents, deletes and writes beside one of today's version. */
-@Tag("slow")
+@Tag("older")
 @ParameterizedClass
 @ValueSource(booleans = {true, false})
 final class DeletedDocumentsAcrossVersionsTest {
-
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final int DELETED = 4410;
 
     private final AnyEditors old = ReleasedVersion.V1_2_0.start(AnyEditors.class, EditorsProgram.class);
     private final AnyEditors today = new EditorsProgram();
@@ -112,38 +102,7 @@ final class DeletedDocumentsAcrossVersionsTest {
         Waiting.untilEqual(List.of(text, text), () -> List.of(old.text(), today.text()));
     }
 
-    private static YDocument written(long client, String text) {
-        YDocument document = new YDocument(client);
-        document.text("notes").insert(0, text);
-        return document;
-    }
-
-    /* The page has its copy before its first state vector, or only after it. The server closes it for an invalid last message at the latest. */
     private static boolean admits(AnyEditors server, YDocument copy, boolean isEarly) {
-        CompletableFuture<Integer> closeCode = new CompletableFuture<>();
-        WebSocket.Listener listener = new WebSocket.Listener() {
-            @Override
-            public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-                closeCode.complete(code);
-                return null;
-            }
-        };
-        URI address = URI.create("ws://127.0.0.1:" + server.port() + "/notes");
-        WebSocket socket = Waiting.forResult(HTTP.newWebSocketBuilder().buildAsync(address, listener));
-        try {
-            send(socket, 0, (isEarly ? copy : new YDocument()).stateVector());
-            send(socket, 2, copy.encode());
-            send(socket, 9, new byte[0]);
-            int code = Waiting.forResult(closeCode);
-            assertEquals(code == DELETED ? DELETED : 4400, code);
-            return code != DELETED;
-        } finally {
-            socket.abort();
-        }
-    }
-
-    private static void send(WebSocket socket, int step, byte[] content) {
-        byte[] message = new ByteOutput().octet(0).octet(step).octets(content).toBytes();
-        Waiting.forResult(socket.sendBinary(ByteBuffer.wrap(message), true).exceptionally(closed -> socket));
+        return LocalCopies.isAdmitted(server.port(), "notes", copy, isEarly);
     }
 }
