@@ -110,6 +110,12 @@ final class StoredDirectoriesTest {
                 "1.2.0-killed",
                 "1.2.0-torn",
                 "1.2.0-pieces",
+                "1.3.0-clean",
+                "1.3.0-crashed",
+                "1.3.0-generations",
+                "1.3.0-killed",
+                "1.3.0-torn",
+                "1.3.0-pieces",
                 "0.3.0-compacted",
                 "0.4.0-compacted",
                 "0.5.0-compacted",
@@ -120,7 +126,8 @@ final class StoredDirectoriesTest {
                 "0.10.0-compacted",
                 "1.0.0-compacted",
                 "1.1.0-compacted",
-                "1.2.0-compacted"
+                "1.2.0-compacted",
+                "1.3.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);

@@ -23,27 +23,18 @@ import org.junit.jupiter.api.Test;
 
 /** The work that a device of a release has taken out of its spaces stays readable. Only revoked work is sent, and only when access returns. */
 final class StoredSetAsideWorkTest extends StoredDeviceCases {
-    private static final Map<ReleasedVersion, Instant> DAY_OF_RECORDING = Map.of(
-            ReleasedVersion.V0_4_0,
-            Instant.parse("2020-12-29T00:00:00Z"),
-            ReleasedVersion.V0_5_0,
-            Instant.parse("2020-12-30T00:00:00Z"),
-            ReleasedVersion.V0_6_0,
-            Instant.parse("2020-12-31T00:00:00Z"),
-            ReleasedVersion.V0_7_0,
-            Instant.parse("2021-01-01T00:00:00Z"),
-            ReleasedVersion.V0_8_0,
-            Instant.parse("2021-01-01T00:00:00Z"),
-            ReleasedVersion.V0_9_0,
-            Instant.parse("2021-01-02T00:00:00Z"),
-            ReleasedVersion.V0_10_0,
-            Instant.parse("2021-01-02T00:00:00Z"),
-            ReleasedVersion.V1_0_0,
-            Instant.parse("2021-01-03T00:00:00Z"),
-            ReleasedVersion.V1_1_0,
-            Instant.parse("2021-01-04T00:00:00Z"),
-            ReleasedVersion.V1_2_0,
-            Instant.parse("2021-01-05T00:00:00Z"));
+    private static final Map<ReleasedVersion, Instant> DAY_OF_RECORDING = Map.ofEntries(
+            Map.entry(ReleasedVersion.V0_4_0, Instant.parse("2020-12-29T00:00:00Z")),
+            Map.entry(ReleasedVersion.V0_5_0, Instant.parse("2020-12-30T00:00:00Z")),
+            Map.entry(ReleasedVersion.V0_6_0, Instant.parse("2020-12-31T00:00:00Z")),
+            Map.entry(ReleasedVersion.V0_7_0, Instant.parse("2021-01-01T00:00:00Z")),
+            Map.entry(ReleasedVersion.V0_8_0, Instant.parse("2021-01-01T00:00:00Z")),
+            Map.entry(ReleasedVersion.V0_9_0, Instant.parse("2021-01-02T00:00:00Z")),
+            Map.entry(ReleasedVersion.V0_10_0, Instant.parse("2021-01-02T00:00:00Z")),
+            Map.entry(ReleasedVersion.V1_0_0, Instant.parse("2021-01-03T00:00:00Z")),
+            Map.entry(ReleasedVersion.V1_1_0, Instant.parse("2021-01-04T00:00:00Z")),
+            Map.entry(ReleasedVersion.V1_2_0, Instant.parse("2021-01-05T00:00:00Z")),
+            Map.entry(ReleasedVersion.V1_3_0, Instant.parse("2021-01-05T00:00:00Z")));
 
     @Test
     void refusedWork_isReadable_andIsNotSentToAServerWithoutTheRule() throws Exception {

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import static org.crdt4j.released.DeletionsProgram.ANN;
+import static org.crdt4j.released.DeletionsProgram.BOB;
+import static org.crdt4j.released.DeletionsProgram.CYD;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.server.YServer;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.yjs.YDocument;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Opens the files that {@link DeletionsProgram} wrote with the jars of a release; never change them. If this test fails, a browser can bring
+ * a deleted document back after an upgrade.
+ */
+@Tag("slow")
+@ParameterizedClass
+@ValueSource(strings = "1.3.0")
+final class StoredDeletionsTest {
+    @Parameter
+    String release;
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void unpack() throws IOException {
+        Recordings.unzip(release + "-deletions.zip", directory);
+    }
+
+    @Test
+    void recordsInAReplica_refuseTheOldCopies() {
+        try (Replica replica = DeletionsProgram.openReplica(directory);
+                YServer server = YServer.builder(replica).start()) {
+            assertEquals(
+                    Set.of("yjs-deleted/1/doc/deleted", "yjs-deleted/1/doc/reused"),
+                    replica.names("yjs-deleted/").collect(Collectors.toSet()));
+            assertOnlyOldCopiesAreRefused(server);
+        }
+    }
+
+    @Test
+    void recordsInADatabase_refuseTheOldCopies() {
+        try (Spaces spaces = DeletionsProgram.openSpaces(directory);
+                YServer server = YServer.builder(spaces).start()) {
+            assertOnlyOldCopiesAreRefused(server);
+            assertRefused(server, "space", ANN, "");
+        }
+    }
+
+    private static void assertOnlyOldCopiesAreRefused(YServer server) {
+        assertRefused(server, "deleted", ANN, "");
+        assertRefused(server, "deleted", BOB, "");
+        assertRefused(server, "reused", ANN, "by Cyd");
+        assertRefused(server, "reused", BOB, "by Cyd");
+        assertTrue(LocalCopies.isAdmitted(server.port(), "reused", CYD, true), "the copy of the present document");
+
+        // Without the record, the server would refuse a page that has written before it connects.
+        assertTrue(LocalCopies.isAdmitted(server.port(), "deleted", CYD, true), "a copy with only new content");
+        Waiting.untilEqual("by Cyd", () -> text(server, "deleted"));
+        assertRefused(server, "deleted", ANN, "by Cyd");
+
+        server.editors().forgetDeletions("reused");
+        assertTrue(LocalCopies.isAdmitted(server.port(), "reused", ANN, false), "an old copy without the record");
+    }
+
+    /* Only the record tells the server about a copy that the page reads after it has connected. */
+    private static void assertRefused(YServer server, String name, YDocument copy, String text) {
+        assertFalse(LocalCopies.isAdmitted(server.port(), name, copy, true), name + ", read before connecting");
+        assertFalse(LocalCopies.isAdmitted(server.port(), name, copy, false), name + ", read after connecting");
+        assertEquals(text, text(server, name));
+    }
+
+    private static String text(YServer server, String name) {
+        return server.document(name).read(document -> document.text("notes").value());
+    }
+}
