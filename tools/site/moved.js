@@ -18,6 +18,16 @@ export const MOVED_SECTIONS = {
     'a-feed': 'docs/eventual-consistency.html#four-systems',
     'a-warehouse': 'docs/eventual-consistency.html#four-systems',
   },
+  'docs/guide/checkout.html': {
+    'copy-and-run-it': 'examples/checkout.html#copy-and-run-it',
+    'settings': 'examples/checkout.html#settings',
+    'backups-and-lost-data': 'examples/checkout.html#backups-and-lost-data',
+    'while-a-node-is-away': 'examples/checkout.html#while-a-node-is-away',
+    'outages-and-bad-messages': 'examples/checkout.html#outages-and-bad-messages',
+  },
+  'docs/internals/mechanisms.html': {
+    'four-hard-mechanisms': 'docs/internals/mechanisms.html#hard-mechanisms',
+  },
   'docs/reference/performance.html': {
     'the-heap-of-elements-and-small-objects': 'docs/reference/performance.html#memory-and-snapshots',
     'an-object': 'docs/reference/performance.html#memory-and-snapshots',
