@@ -10,9 +10,15 @@ final class Failures {
     /** A prepared statement exists twice, or not at all. */
     private static final Set<String> OF_POOLERS = Set.of("42P05", "26000");
 
+    /** SQLite's driver replaces an {@link OutOfMemoryError} by an exception that has only this text. */
+    private static final String NO_HEAP_IN_SQLITE = "Out of memory";
+
     private Failures() {}
 
     static StoreException of(String action, SQLException failure) {
+        if (NO_HEAP_IN_SQLITE.equals(failure.getMessage()) && failure.getCause() == null) {
+            return new StoreException("cannot " + action + ": " + NO_HEAP_IN_SQLITE, new OutOfMemoryError(NO_HEAP_IN_SQLITE));
+        }
         return new StoreException("cannot " + action + ": " + describe(failure), failure);
     }
 

@@ -27,6 +27,7 @@ final class ContentReader {
     private final UpdateReader in;
     private final UpdateContent content = new UpdateContent();
     private long itemsLeft;
+    private boolean keepsContent = true;
     private @Nullable ClientItems lastAsked;
 
     private ContentReader(Store store, byte[] update, int version, boolean isLimited) {
@@ -44,6 +45,14 @@ final class ContentReader {
         ContentReader reader = new ContentReader(store, update, version, isLimited);
         reader.readItems();
         reader.readDeletes();
+        return reader.content;
+    }
+
+    /** Decodes an update as if each client in it had written one item up to its last clock, and all of that had been deleted. */
+    static UpdateContent readClocks(Store store, byte[] update, int version) {
+        ContentReader reader = new ContentReader(store, update, version, false);
+        reader.keepsContent = false;
+        reader.readItems();
         return reader.content;
     }
 
@@ -81,9 +90,12 @@ final class ContentReader {
                 if (clock > LAST_CLOCK || item.length == 0) {
                     throw corrupt("an item has no length, or its clock exceeds 31 bits");
                 }
-                if (item.kind != Item.SKIP) {
+                if (item.kind != Item.SKIP && keepsContent) {
                     items.add(item);
                 }
+            }
+            if (!keepsContent && count > 0) {
+                items.add(gone(client, 0, Item.GONE, (int) clock));
             }
             if (content.items().put(client, items) != null) {
                 throw corrupt("client " + client.id + " twice");
@@ -95,9 +107,7 @@ final class ContentReader {
         int info = in.info();
         int kind = info & 0x1f;
         if (kind == Item.GONE || kind == Item.SKIP) {
-            Item item = new Item(client, clock, kind, kind == Item.GONE ? in.length() : in.rest.count(), null);
-            item.deleted = true;
-            return item;
+            return gone(client, clock, kind, kind == Item.GONE ? in.length() : in.rest.count());
         }
         Item item = new Item(client, clock, kind, 1, null);
         readPlace(item, info);
@@ -106,6 +116,12 @@ final class ContentReader {
             throw corrupt("an item refers to a later item of its author");
         }
         readContent(item);
+        return item;
+    }
+
+    private static Item gone(ClientItems client, int clock, int kind, int length) {
+        Item item = new Item(client, clock, kind, length, null);
+        item.deleted = true;
         return item;
     }
 

@@ -17,9 +17,12 @@ import org.jspecify.annotations.Nullable;
 final class OperationDocument
         implements OpCrdt<Encoded, DocumentState, YChange>, Restorable.ByOperations<OperationDocument, Encoded> {
 
-    static final OpType<OperationDocument, Encoded, DocumentState> TYPE = new OpType<>(
-            "yjs-document", DocumentState.EMPTY, OperationDocument::new, Encoded.FORMAT, DocumentState.FORMAT);
+    static final OpType<OperationDocument, Encoded, DocumentState> TYPE = typeOf(true);
 
+    /** Takes the same operations and states, but keeps only the state vector. Its heap does not grow with the content. */
+    static final OpType<OperationDocument, Encoded, DocumentState> WITHOUT_CONTENT = typeOf(false);
+
+    private final boolean keepsContent;
     private final YDocument document = new YDocument().owned();
     private @Nullable Subscription observation;
 
@@ -32,6 +35,24 @@ final class OperationDocument
 
     /* the transaction of the replica that used this object last, null if it is no copy for transactions */
     private @Nullable Object transaction;
+
+    private OperationDocument(boolean keepsContent) {
+        this.keepsContent = keepsContent;
+    }
+
+    private static OpType<OperationDocument, Encoded, DocumentState> typeOf(boolean keepsContent) {
+        return new OpType<>(
+                "yjs-document",
+                DocumentState.EMPTY,
+                () -> new OperationDocument(keepsContent),
+                Encoded.FORMAT,
+                DocumentState.FORMAT);
+    }
+
+    private UpdateContent decode(byte[] update, int version) {
+        YDocument present = document();
+        return keepsContent ? present.read(update, version) : ContentReader.readClocks(present.store, update, version);
+    }
 
     /** Lets undo reach only the edits of the given transaction: whether a replica reuses its copy must not show. */
     void usedBy(@Nullable Object user) {
@@ -92,7 +113,7 @@ final class OperationDocument
     @Override
     public void validate(Encoded operation) {
         if (operation != prepared) {
-            document().read(operation.bytes, Encoded.VERSION);
+            decode(operation.bytes, Encoded.VERSION);
         }
     }
 
@@ -114,14 +135,13 @@ final class OperationDocument
     }
 
     private void take(Encoded update, int version) {
-        YDocument present = document();
-        present.take(present.read(update.bytes, version), update.bytes.length);
+        document.take(decode(update.bytes, version), update.bytes.length);
     }
 
     @Override
     public boolean join(DocumentState state) {
         byte[] update = state.update();
-        UpdateContent content = document().read(update, DocumentState.VERSION);
+        UpdateContent content = decode(update, DocumentState.VERSION);
         boolean isNews = document.isNews(content);
         document.take(content, update.length);
         return isNews;

@@ -36,7 +36,7 @@ interface DeletionRecords {
         }
     }
 
-    static void logMissing(String name, RuntimeException failure) {
+    static void logMissing(String name, Throwable failure) {
         YSession.LOGGER.log(
                 Level.WARNING,
                 "the document '" + name + "' is deleted without a record, so a page with a local copy may bring it"

@@ -2,7 +2,12 @@
 package org.crdt4j.yjs.endpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import org.crdt4j.testing.CapturedLog;
+import org.crdt4j.faults.Processes;
+import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.spaces.store.StoreException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,5 +54,64 @@ final class ReusedNameOfASpaceTest extends ReusedNameInSpacesTest {
         assertAdmitted(early(madrid, copy));
         assertAdmitted(late(madrid, copy));
         assertEquals("kept", text());
+    }
+
+    @Test
+    void deletion_leavesARecordWithoutLoadingTheDocument_whileOpenDocumentsFillTheMemory() {
+        byte[] copy = copyAfterTyping("secret");
+        Running full = processes.start(builder -> builder.memory(1 << 20));
+        YEditors oslo = start(YEditors.builder(full.spaces()));
+        Page large = new Page(oslo, "large", "writer").saved();
+        Processes.stored(
+                full.space("doc/large"),
+                () -> oslo.document("large")
+                        .update(document -> document.text("notes").insert(0, "x".repeat(2 << 20))));
+        long loads = full.spaces().stats().loads();
+
+        full.space(SPACE).delete();
+
+        assertEquals(loads, full.spaces().stats().loads());
+        large.leave();
+        settle();
+        assertRefusedInBothOrders(copy);
+    }
+
+    @Test
+    void record_hasTheEditsOfTheSnapshotAndThoseAfterIt_besideOtherObjectsOfTheSpace(@TempDir Path folder) {
+        fromJava(template(1));
+        first().space(SPACE).set("tags").add("draft");
+        settle();
+        first().space(SPACE).exportTo(folder.resolve("state"));
+        deleteWithoutARecord();
+        first().space(SPACE).importFrom(folder.resolve("state"));
+        fromJava(template(2));
+
+        delete();
+
+        assertRefused(late(madrid, template(1)));
+        assertRefused(late(madrid, template(2)));
+        assertAdmitted(late(madrid, template(3)));
+    }
+
+    @Test
+    void logThatDoesNotFitIntoTheHeap_isDeletedWithoutARecord() {
+        copyAfterTyping("secret");
+        first().line().holdBefore("read").fail(new StoreException("cannot read", new OutOfMemoryError("injected")));
+
+        try (CapturedLog log = new CapturedLog("org.crdt4j.yjs")) {
+            delete();
+            assertEquals(1, log.with("'notes' is deleted without a record").size());
+        }
+        assertEquals("", text());
+    }
+
+    @Test
+    void outageWhileTheLogIsRead_failsTheDeletion() {
+        copyAfterTyping("secret");
+        first().line().holdBefore("read").fail();
+
+        assertThrows(StoreException.class, this::delete);
+
+        assertEquals("secret", text());
     }
 }
