@@ -113,6 +113,13 @@ final class Room {
         return oldCopies;
     }
 
+    /** Reads the record again before it refuses a page, since any process may have removed it meanwhile. This may wait for the store. */
+    OldCopies currentOldCopies() {
+        OldCopies current = readRecord();
+        oldCopies = current;
+        return current;
+    }
+
     /** Returns whether this process has seen a client open the present document, after the last deletion. */
     boolean hasAdmitted(long client) {
         return rooms.newcomers.contains(newcomer(client));

@@ -151,7 +151,9 @@ final class Rooms {
                     Level.INFO,
                     () -> "a page is refused with code 4410, because it has edits of the deleted document '" + name
                             + "'. It has to discard its local copy. If these edits are a template that each page applies,"
-                            + " give that template to the server as first content. Further such refusals are not logged");
+                            + " give that template to the server as first content. If the page restores saved bytes on purpose,"
+                            + " as from a trash bin, restore them at the server, or call forgetDeletions first."
+                            + " Further such refusals are not logged");
         }
     }
 

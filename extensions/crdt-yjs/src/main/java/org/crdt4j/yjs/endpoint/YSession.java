@@ -221,7 +221,9 @@ public final class YSession implements AutoCloseable {
         if (stateVector.length > room.rooms.limits.metadataBytes()) {
             throw new LimitExceededException("a state vector of " + stateVector.length + " bytes");
         }
-        if (!isAdmitted && room.oldCopies().suspects(stateVector)) {
+        OldCopies known = room.oldCopies();
+        OldCopies copies = known.recognisesStateVector(stateVector) ? room.currentOldCopies() : known;
+        if (!isAdmitted && copies.suspects(stateVector)) {
             sender.close(DELETED, "the document was deleted");
             return;
         }
@@ -249,7 +251,7 @@ public final class YSession implements AutoCloseable {
         }
         if (room.backend.closeCode() != 0) {
             sender.closeWithRoom(room.backend.closeCode());
-        } else if (room.oldCopies().recognisesUpdate(update)) {
+        } else if (isOldCopy(update)) {
             takeOldCopy(update, isAnswer);
         } else if (author.access != YAccess.WRITE) {
             takeFromReader(update, isAnswer);
@@ -260,6 +262,11 @@ public final class YSession implements AutoCloseable {
         } else if (!applyIfThereIsRoom(update, isAnswer, author)) {
             deny(update, isAnswer, Objects.requireNonNull(shortage).denial());
         }
+    }
+
+    private boolean isOldCopy(byte[] update) {
+        return room.oldCopies().recognisesUpdate(update)
+                && (!room.backend.isLoaded() || room.currentOldCopies().recognisesUpdate(update));
     }
 
     /* The first content may turn out to have the same edits, and it may have arrived since the last check. */

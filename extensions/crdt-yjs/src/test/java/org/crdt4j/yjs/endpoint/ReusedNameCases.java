@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.crdt4j.testing.CapturedLog;
 import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.yjs.YDocument;
@@ -288,5 +289,40 @@ abstract class ReusedNameCases {
         assertRefused(early(madrid, copy));
         assertAdmitted(late(madrid, copy));
         assertEquals("secret", text());
+    }
+
+    @Test
+    void removedRecord_letsAPageRestoreSavedBytes_whilePagesHaveTheNameOpen() {
+        byte[] saved = copyAfterTyping("kept");
+        delete();
+        Page bystander = new Page(madrid, NAME, "reader").saved();
+        Page restoring = new Page(madrid, NAME, "writer").saved();
+        try (CapturedLog log = new CapturedLog("org.crdt4j.yjs")) {
+            assertRefused(late(madrid, saved));
+            assertEquals(1, log.with("trash bin", "forgetDeletions").size());
+        }
+
+        dublin.forgetDeletions(NAME);
+        settle();
+
+        assertAdmitted(restoring.load(saved));
+        bystander.until(() -> bystander.text().equals("kept"));
+        assertEquals("kept", text());
+    }
+
+    @Test
+    void removedRecord_admitsANewerCopyOfARestoredDocument_whileAPageHasTheNameOpen() {
+        byte[] saved = copyAfterTyping("kept");
+        byte[] newer = copyAfterTyping(" and more");
+        delete();
+        fromJava(saved);
+        Page bystander = new Page(madrid, NAME, "reader").saved();
+        assertRefused(early(madrid, newer));
+
+        dublin.forgetDeletions(NAME);
+        settle();
+
+        assertAdmitted(early(madrid, newer));
+        bystander.until(() -> bystander.text().equals("kept and more"));
     }
 }
