@@ -23,6 +23,7 @@ final class Alarm implements Runnable {
     private static final long LEAST_PAUSE_MILLIS = 200;
     private static final long RAISED_PAUSE_MILLIS = 10_000;
     private static final long PAUSE_MILLIS = 300_000;
+    private static final Duration LONGEST_CHECK = Duration.ofMinutes(1);
 
     private final Clients clients;
     private final TopicLayout layout;
@@ -34,7 +35,7 @@ final class Alarm implements Runnable {
 
     /* for each shard, the offset up to which states are known to cover its changes */
     private final long[] covered;
-    private long checkedAt = System.nanoTime();
+    private volatile long checkedAt = System.nanoTime();
     private volatile Set<Integer> overdue = Set.of();
 
     Alarm(Clients clients, TopicLayout layout, Shards shards, Compactor.Rules rules) {
@@ -47,9 +48,13 @@ final class Alarm implements Runnable {
         this.covered = new long[layout.shards()];
     }
 
-    /** Returns the shards that have a change which no states cover, and which is older than half the retention. */
+    /**
+     * Returns the shards that have a change which no states cover, and which is older than half the retention. Any shard may have one if no check has
+     * succeeded for that long, whatever has kept this thread from it.
+     */
     Set<Integer> overdue() {
-        return overdue;
+        Duration unchecked = Duration.ofNanos(System.nanoTime() - checkedAt).minus(LONGEST_CHECK);
+        return closed.getCount() > 0 && unchecked.compareTo(limit) > 0 ? Set.copyOf(partitions) : overdue;
     }
 
     void close() {

@@ -18,6 +18,7 @@ final class BundleWriter implements AutoCloseable {
     private final String topic;
     private final Supplier<String> name;
     private @Nullable Producer<byte[], byte[]> producer;
+    private boolean isInterrupted;
     private TransactionTime time = TransactionTime.FIRST;
 
     BundleWriter(Clients clients, String topic, Supplier<String> name) {
@@ -28,6 +29,10 @@ final class BundleWriter implements AutoCloseable {
 
     /** Aborts any transaction that an earlier process of this name left open, since it blocks readers. */
     Producer<byte[], byte[]> begin() {
+        if (producer != null && (isInterrupted || clients.watch.hasEnded(producer))) {
+            close();
+        }
+        isInterrupted = false;
         Producer<byte[], byte[]> present = producer;
         if (present == null) {
             present = clients.transactional(name.get(), TRANSACTION_TIMEOUT, time);
@@ -51,6 +56,9 @@ final class BundleWriter implements AutoCloseable {
             }
             Bundle.write(writer, topic, partition, key, messages);
             writer.commitTransaction();
+        } catch (Error failure) { // closing needs heap, so the next attempt does it, and aborts the transaction
+            isInterrupted = true;
+            throw failure;
         } catch (RuntimeException failure) {
             time = time.afterFailure(System.nanoTime() - start);
             close();

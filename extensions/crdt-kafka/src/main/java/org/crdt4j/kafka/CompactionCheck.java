@@ -40,8 +40,8 @@ final class CompactionCheck implements Runnable {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         Admin admin = clients.admin();
         try {
-            check(Objects.requireNonNull(
-                    admin.describeConfigs(List.of(resource)).all().get().get(resource)));
+            var settings = admin.describeConfigs(List.of(resource)).all();
+            check(Objects.requireNonNull(clients.watch.await(admin, settings).get(resource)));
         } catch (ExecutionException failure) {
             handle(failure);
         } catch (InterruptedException interruption) {

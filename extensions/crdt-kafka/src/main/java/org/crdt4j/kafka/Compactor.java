@@ -14,7 +14,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -65,7 +64,7 @@ final class Compactor implements Runnable {
     private final Tails tails;
     private long countAt = System.nanoTime();
     private String protocol;
-    private volatile @Nullable Consumer<byte[], byte[]> member;
+    private volatile @Nullable GroupMember member;
     private volatile boolean closed;
     final AtomicLong failures = new AtomicLong();
 
@@ -93,9 +92,9 @@ final class Compactor implements Runnable {
     void close() {
         closed = true;
         stop.release();
-        Consumer<byte[], byte[]> present = member;
+        GroupMember present = member;
         if (present != null) {
-            present.wakeup();
+            present.consumer.wakeup();
         }
     }
 
@@ -106,6 +105,8 @@ final class Compactor implements Runnable {
                 workInGroup();
             } catch (WakeupException woken) { // to end
             } catch (RuntimeException failure) {
+                ClientWatch.throwErrorIn(failure);
+                leave();
                 if (lacksProtocol(failure) && !protocol.equals(CLASSIC)) {
                     protocol = CLASSIC;
                 } else {
@@ -118,6 +119,7 @@ final class Compactor implements Runnable {
                 }
             }
         }
+        leave();
         tails.close();
     }
 
@@ -138,21 +140,30 @@ final class Compactor implements Runnable {
 
     /* A consumer does not join again after a fatal error, so each attempt has a new one. */
     private void workInGroup() {
-        Consumer<byte[], byte[]> joined = clients.consumer(
-                Map.of("group.id", group(), "group.protocol", protocol, "auto.offset.reset", "latest"));
-        member = joined;
+        Map<String, String> settings =
+                Map.of("group.id", group(), "group.protocol", protocol, "auto.offset.reset", "latest");
+        GroupMember joined = new GroupMember(group(), protocol, () -> clients.consumer(settings));
         try {
-            joined.subscribe(List.of(layout.changes()), new Assignment(joined));
-            while (!closed) {
-                joined.poll(POLL);
-                compact(() -> joined.poll(Duration.ZERO)); // the group evicts a member that does not poll
-            }
+            leave(); // only now, since a lack of heap may have ended the last attempt, and closing needs heap too
         } finally {
-            member = null;
-            try {
-                Clients.close(joined, CLOSE_TIMEOUT);
-            } catch (KafkaException notLeft) { // the group notices by itself
+            member = joined;
+        }
+        joined.consumer.subscribe(List.of(layout.changes()), new Assignment(joined));
+        while (!closed && !joined.hasLostItsThread()) {
+            joined.consumer.poll(POLL);
+            compact(() -> joined.consumer.poll(Duration.ZERO)); // the group evicts a member that does not poll
+        }
+    }
+
+    private void leave() {
+        GroupMember present = member;
+        member = null;
+        try {
+            if (present != null) {
+                Clients.close(present.consumer, CLOSE_TIMEOUT);
             }
+        } catch (KafkaException notLeft) { // the group notices by itself
+        } finally {
             owned.clear();
             progressByPartition.clear();
         }
@@ -160,9 +171,9 @@ final class Compactor implements Runnable {
 
     private final class Assignment implements ConsumerRebalanceListener {
 
-        private final Consumer<byte[], byte[]> joined;
+        private final GroupMember joined;
 
-        Assignment(Consumer<byte[], byte[]> joined) {
+        Assignment(GroupMember joined) {
             this.joined = joined;
         }
 
@@ -177,7 +188,8 @@ final class Compactor implements Runnable {
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            joined.pause(partitions);
+            joined.joined();
+            joined.consumer.pause(partitions);
             partitions.stream()
                     .map(TopicPartition::partition)
                     .filter(partition -> partition < layout.shards())

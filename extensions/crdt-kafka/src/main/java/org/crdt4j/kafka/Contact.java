@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -21,21 +21,29 @@ final class Contact {
     /* An answer that takes less is not reported. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Admin admin;
+    /* The client fails a request in half of this time, unless an error has made it lose that request. */
+    private static final long LOST_NANOS = TimeUnit.MILLISECONDS.toNanos(2L * Clients.ATTEMPT_MILLIS);
+
+    private record Request(Admin client, Future<?> answer) {}
+
+    private final RenewedClient<Admin> admin;
     private final String topic;
-    private final AtomicBoolean isAsking = new AtomicBoolean();
+    private volatile @Nullable Request last;
     private volatile long askedAt = System.nanoTime() - PAUSE_NANOS;
     private volatile @Nullable Long unansweredSince;
 
-    Contact(Admin admin, String topic) {
+    Contact(RenewedClient<Admin> admin, String topic) {
         this.admin = admin;
         this.topic = topic;
     }
 
-    /** Sends a request if one is due. It does not wait. */
+    /** Sends a request if one is due. It does not wait. Only one thread may call it. */
     void probe(Set<TopicPartition> open) {
         long now = System.nanoTime();
-        if (now - askedAt < PAUSE_NANOS || isAsking.getAndSet(true)) {
+        Admin client = admin.get();
+        Request before = last;
+        boolean isAsking = before != null && before.client.equals(client) && !before.answer.isDone();
+        if (now - askedAt < (isAsking ? LOST_NANOS : PAUSE_NANOS)) {
             return;
         }
         askedAt = now;
@@ -45,14 +53,14 @@ final class Contact {
         Map<TopicPartition, OffsetSpec> request = new HashMap<>();
         (open.isEmpty() ? Set.of(new TopicPartition(topic, 0)) : open)
                 .forEach(log -> request.put(log, OffsetSpec.latest()));
-        var unused = admin.listOffsets(request, new ListOffsetsOptions().timeoutMs(Clients.ATTEMPT_MILLIS))
+        Future<?> answer = client.listOffsets(request, new ListOffsetsOptions().timeoutMs(Clients.ATTEMPT_MILLIS))
                 .all()
                 .whenComplete((offsets, failure) -> {
                     if (failure == null) {
                         unansweredSince = null;
                     }
-                    isAsking.set(false);
                 });
+        last = new Request(client, answer);
     }
 
     /** Returns for how long there has been no answer, or zero. */

@@ -33,12 +33,14 @@ final class Fencing {
     }
 
     void add(Epoch epoch) {
+        /* In this order, the call can be repeated after an error at any point. */
         later.add(epoch);
-        Integer before = newest.put(epoch.identity(), epoch.id());
+        Integer before = newest.get(epoch.identity());
         if (before != null) {
             valid.remove(before);
         }
         valid.add(epoch.id());
+        newest.put(epoch.identity(), epoch.id());
     }
 
     boolean isNewest(int epochId) {

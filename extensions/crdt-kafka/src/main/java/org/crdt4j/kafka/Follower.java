@@ -17,6 +17,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 
@@ -33,14 +34,20 @@ final class Follower implements Runnable {
     private final Supplier<List<Shard>> open;
     private final Contact contact;
     private final Warnings warnings;
-    private final Consumer<byte[], byte[]> consumer;
-    private final RepeatedRequests fetches;
+    private final Runnable renewClients;
+    private final RenewedClient<Consumer<byte[], byte[]>> consumers;
     private final RepeatedRequests writes;
     private final Map<TopicPartition, Shard> followed = new HashMap<>();
     private final Semaphore changed = new Semaphore(0);
+    private Consumer<byte[], byte[]> consumer;
+    private RepeatedRequests fetches;
+    private volatile long roundEndedAt = System.nanoTime();
     private volatile boolean closed;
     final AtomicLong reloaded = new AtomicLong();
     final AtomicLong repaired = new AtomicLong();
+
+    /* tests shorten it */
+    volatile long stallNanos = TimeUnit.SECONDS.toNanos(OUTAGE_SECONDS);
 
     /* for tests, in which this thread sleeps for longer than changes are kept */
     volatile Runnable beforePoll = () -> {};
@@ -51,7 +58,9 @@ final class Follower implements Runnable {
             Supplier<List<Shard>> open,
             Contact contact,
             RepeatedRequests writes,
+            Runnable renewClients,
             Warnings warnings) {
+        this.renewClients = renewClients;
         this.writes = writes;
         this.warnings = warnings;
         this.contact = contact;
@@ -59,14 +68,18 @@ final class Follower implements Runnable {
         this.layout = layout;
         this.open = open;
         /* Bounds how long a newly opened shard waits for the current fetch. */
-        this.consumer = clients.consumer(Map.of("fetch.max.wait.ms", 100));
+        this.consumers = new RenewedClient<>(
+                () -> clients.consumer(Map.of("fetch.max.wait.ms", 100)),
+                any -> false, // a consumer without a group has no thread
+                broken -> Clients.close(broken, Duration.ZERO));
+        this.consumer = consumers.get();
         this.fetches = clients.watchFetches(consumer, layout.changes());
     }
 
     /** Makes the thread update its assignment to the open shards. */
     void refreshAssignment() {
         changed.release();
-        consumer.wakeup();
+        consumers.get().wakeup();
     }
 
     void close() {
@@ -74,31 +87,66 @@ final class Follower implements Runnable {
         refreshAssignment();
     }
 
+    /** Returns for how long this thread has not completed a round, whatever keeps it from that. It is zero while rounds take their usual time. */
+    Duration stalledFor() {
+        long nanos = System.nanoTime() - roundEndedAt;
+        return closed || nanos < stallNanos ? Duration.ZERO : Duration.ofNanos(nanos);
+    }
+
+    /** After an error, the next call goes on with a new consumer, since the old one may have passed records that were not applied. */
     @Override
     public void run() {
-        while (!closed) {
-            try {
-                updateAssignment();
-                checkContact();
-                if (followed.isEmpty()) {
-                    awaitChange();
-                } else {
-                    follow();
-                }
-            } catch (WakeupException woken) { // to update the assignment
-            } catch (RuntimeException failure) { // this thread must survive, or all shards stall
-                warnings.warn(
-                        "following",
-                        "changes of " + layout.changes() + " cannot be read now, and are tried again",
-                        failure);
-                awaitChange();
+        try {
+            while (!closed) {
+                runRound();
             }
+        } finally {
+            consumers.interrupted(consumer);
         }
-        Clients.close(consumer, Duration.ZERO);
+        consumers.close();
+    }
+
+    private void runRound() {
+        try {
+            useNewestConsumer();
+            updateAssignment();
+            checkContact();
+            if (followed.isEmpty()) {
+                awaitChange();
+            } else {
+                follow();
+            }
+            roundEndedAt = System.nanoTime();
+        } catch (WakeupException woken) { // to update the assignment
+            roundEndedAt = System.nanoTime();
+        } catch (RuntimeException failure) { // this thread must survive, or all shards stall
+            ClientWatch.throwErrorIn(failure);
+            warnings.warn(
+                    "following",
+                    "changes of " + layout.changes() + " cannot be read now, and are tried again",
+                    failure);
+            awaitChange();
+        }
+    }
+
+    private void useNewestConsumer() {
+        consumers.renewIfBroken();
+        Consumer<byte[], byte[]> newest = consumers.get();
+        if (!newest.equals(consumer)) {
+            followed.clear(); // so each shard is read from the position of its inbox
+            fetches = clients.watchFetches(newest, layout.changes());
+            consumer = newest;
+        }
     }
 
     /* Kafka's clients repeat their requests without end, so nothing else would report an outage, or a link that is too slow. */
     private void checkContact() {
+        try {
+            renewClients.run();
+        } catch (KafkaException failure) { // reading needs neither of these clients
+            ClientWatch.throwErrorIn(failure);
+            warnings.warn("renewal", "a broken Kafka client cannot be replaced now; it is tried again", failure);
+        }
         fetches.check();
         writes.check();
         contact.probe(followed.keySet());
@@ -155,18 +203,15 @@ final class Follower implements Runnable {
 
     private void follow(ConsumerRecords<byte[], byte[]> records) {
         Map<TopicPartition, OffsetAndMetadata> next = Clients.nextOffsets(records); // also past aborted transactions
-        boolean isTaken = false;
         try {
             next.forEach((log, target) -> {
                 Inbox inbox = Objects.requireNonNull(followed.get(log)).inbox;
                 records.records(log).forEach(inbox::take);
                 inbox.advanceTo(target);
             });
-            isTaken = true;
-        } finally {
-            if (!isTaken) { // so that no record is skipped
-                next.keySet().forEach(log -> seek(log, Objects.requireNonNull(followed.get(log)).inbox));
-            }
+        } catch (RuntimeException failure) { // so that no record is skipped
+            next.keySet().forEach(log -> seek(log, Objects.requireNonNull(followed.get(log)).inbox));
+            throw failure;
         }
         followed.values().forEach(this::retry);
     }

@@ -22,7 +22,7 @@ import java.util.Set;
  * @param overdue the shards with a change that no states cover after half the retention; each instance checks all. Alert on it: the
  *     topic of changes grows or, if it has its own retention, loses changes that no states cover
  * @param unreachableFor for how long a broker of the open shards has not answered, so that reads may be out of date; zero if all answer
- *     within a second
+ *     within a second. It also grows once the instance has been unable to read changes for 10 s, whatever the cause
  */
 public record KafkaStats(
         int openShards,

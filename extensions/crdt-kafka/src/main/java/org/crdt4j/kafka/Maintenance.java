@@ -5,9 +5,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.spaces.cache.LifeCycle;
+import org.crdt4j.spaces.threads.Shortage;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Background work: writes bundles for shards that are behind, reopens displaced shards, evicts idle ones, closes idle clients,
+ * Background work: writes bundles for shards that are behind, reopens stale shards, evicts idle ones, closes idle clients,
  * and runs the {@link ShardUpkeep}. Runs in its own thread.
  */
 final class Maintenance implements Runnable {
@@ -19,6 +21,7 @@ final class Maintenance implements Runnable {
 
     private final Shards shards;
     private final BundleWriter writer;
+    private final Reloads reloads;
     private final Warnings warnings;
     private final Runnable closeIdleClients;
     private final boolean hadEarlierProcess;
@@ -27,11 +30,13 @@ final class Maintenance implements Runnable {
     private long expiredAt = System.nanoTime();
     private long forgottenAt = System.nanoTime();
     private long collectedAt = System.nanoTime();
+    private @Nullable Error error;
     final AtomicLong bundles = new AtomicLong();
 
     Maintenance(
             Shards shards,
             BundleWriter writer,
+            Reloads reloads,
             Runnable closeIdleClients,
             boolean hadEarlierProcess,
             Warnings warnings) {
@@ -39,6 +44,7 @@ final class Maintenance implements Runnable {
         this.hadEarlierProcess = hadEarlierProcess;
         this.shards = shards;
         this.writer = writer;
+        this.reloads = reloads;
         this.closeIdleClients = closeIdleClients;
     }
 
@@ -64,12 +70,14 @@ final class Maintenance implements Runnable {
                     isDone &= attempt("changes cannot be written", () -> write(shard));
                 }
             }
+            attempt("a shard cannot be closed after an error", reloads::run);
             attempt("a shard cannot be opened again", shards::reopenStale);
             attempt("shards cannot be closed", shards::trim);
             expire();
             forget();
             collect();
             attempt("idle clients cannot be closed", closeIdleClients);
+            throwErrorOfRound();
             await(isDone);
         }
         writer.close();
@@ -77,7 +85,7 @@ final class Maintenance implements Runnable {
 
     /* one bundle a round, so that a busy shard does not hold up the others */
     private void write(Shard shard) {
-        shard.outbox().catchUp(writer);
+        shard.outbox().catchUp(writer, shard.inbox);
         bundles.incrementAndGet();
         if (shard.outbox().isBehind()) {
             wake();
@@ -87,6 +95,7 @@ final class Maintenance implements Runnable {
     private void expire() {
         if (System.nanoTime() - expiredAt > EXPIRE_NANOS) {
             expiredAt = System.nanoTime();
+            shards.forEachOpen(shard -> attempt("changes cannot be checked", shard.outbox()::checkForLostChanges));
             shards.forEachWritable(shard -> attempt("what has expired cannot be removed", shard.replica::expire));
         }
     }
@@ -116,6 +125,18 @@ final class Maintenance implements Runnable {
                 warnings.warn(problem, problem + " now; it is tried again", failure);
             }
             return false;
+        } catch (Error failure) { // one that recurs must not keep the other steps from running
+            error = error == null || Shortage.isCauseOf(error) ? failure : error;
+            return false;
+        }
+    }
+
+    /* The loop of this thread logs or reports it, and pauses for longer each time. */
+    private void throwErrorOfRound() {
+        Error thrown = error;
+        error = null;
+        if (thrown != null) {
+            throw thrown;
         }
     }
 

@@ -174,14 +174,14 @@ final class MissingChanges {
                 applied.next(),
                 applied.leaderEpoch(),
                 applied.epochIds(),
-                Clients.offsetOf(states.first().get()),
+                Clients.offsetOf(clients.watch.await(writer, states.first())),
                 states.bytes(),
                 0,
                 copy.replica.version(),
                 new Stamp(layout.topicIds(), copy.partition),
                 false);
-        long offset = Clients.offsetOf(
-                writer.send(marker.toRecord(layout, copy.partition)).get());
+        long offset =
+                Clients.offsetOf(clients.watch.await(writer, writer.send(marker.toRecord(layout, copy.partition))));
         writer.commitTransaction();
         StateWriter.awaitVisible(clients, layout, copy.partition, offset);
     }

@@ -18,6 +18,9 @@ final class OpenBundles {
         final boolean isValid;
         final ByteArrayOutputStream partial = new ByteArrayOutputStream();
 
+        /* the offset of the last record whose value was added */
+        long addedAt = -1;
+
         Open(long offset, boolean isValid) {
             this.offset = offset;
             this.isValid = isValid;
@@ -33,7 +36,10 @@ final class OpenBundles {
     @SuppressWarnings("ArrayRecordComponent") // a carrier; these are never compared
     record Taken(boolean isValid, byte @Nullable [] message) {}
 
-    /** Adds a record. A bundle whose first record was not read is ignored, since the states cover it. */
+    /**
+     * Adds a record, which can be repeated with the same result until {@link #pass} is called. A bundle whose first record was not read is
+     * ignored, since the states cover it.
+     */
     Taken take(ConsumerRecord<byte[], byte[]> record, Bundle header, boolean isValid) {
         if (header.isFirst()) {
             open.put(header.id(), new Open(record.offset(), isValid));
@@ -42,21 +48,22 @@ final class OpenBundles {
         if (bundle == null) {
             return new Taken(false, null);
         }
-        if (header.isLast()) {
-            open.remove(header.id());
+        if (!header.isContinued() && bundle.partial.size() == 0) {
+            return new Taken(bundle.isValid, record.value());
         }
-        byte[] part = record.value();
-        if (header.isContinued()) {
-            bundle.partial.writeBytes(part);
-            return new Taken(bundle.isValid, null);
+        if (bundle.addedAt != record.offset()) {
+            bundle.partial.writeBytes(record.value());
+            bundle.addedAt = record.offset();
         }
-        if (bundle.partial.size() == 0) {
-            return new Taken(bundle.isValid, part);
+        return new Taken(bundle.isValid, header.isContinued() ? null : bundle.partial.toByteArray());
+    }
+
+    /** Forgets the message that a record has completed, after it was applied. */
+    void pass(Bundle header) {
+        Open bundle = header.isLast() ? open.remove(header.id()) : open.get(header.id());
+        if (bundle != null && !header.isContinued()) {
+            bundle.partial.reset();
         }
-        bundle.partial.writeBytes(part);
-        byte[] message = bundle.partial.toByteArray();
-        bundle.partial.reset();
-        return new Taken(bundle.isValid, message);
     }
 
     void clear() {

@@ -29,14 +29,15 @@ final class Outbox {
      * or the backlog shrinks.
      *
      * If the producer's buffer is full, a change is too large or a send fails, the outbox is behind: everything since the last
-     * confirmed change is written as one bundle, and then single records resume. No application thread waits for that. */
+     * confirmed change is written as one bundle, and then single records resume. No application thread waits for that. The same
+     * happens if an error has made a change miss the producer, or if the producer was replaced while it had records. */
 
     private static final int MAX_UNACKNOWLEDGED = 8;
     private static final int MAX_HELD_BYTES = 8 << 20;
 
     private final int partition;
     private final String topic;
-    private final Producer<byte[], byte[]> producer;
+    private final RenewedClient<Producer<byte[], byte[]>> producers;
     private final Replica replica;
     private final ReplicaId identity;
     private final int epochId;
@@ -50,13 +51,15 @@ final class Outbox {
     /* Held during a send, so that changes reach the producer in order. Taken before this object's lock. */
     private final Object sendLock = new Object();
 
-    /* guarded by order */
+    /* guarded by sendLock */
     private final Pack pack = new Pack();
+    private Producer<byte[], byte[]> producer;
     private int unacknowledged;
 
     /* the last event number of each record in flight, in order */
     private final Deque<Long> sent = new ArrayDeque<>();
     private long taken;
+    private long madeAtLastCheck;
     private long dropped;
     private boolean behind;
 
@@ -69,7 +72,7 @@ final class Outbox {
     Outbox(
             int partition,
             String topic,
-            Producer<byte[], byte[]> producer,
+            RenewedClient<Producer<byte[], byte[]>> producers,
             Replica replica,
             int epochId,
             @Nullable Clock clock,
@@ -77,7 +80,8 @@ final class Outbox {
             Executor receipts) {
         this.partition = partition;
         this.topic = topic;
-        this.producer = producer;
+        this.producers = producers;
+        this.producer = producers.get();
         this.replica = replica;
         this.identity = replica.id();
         this.epochId = epochId;
@@ -90,6 +94,7 @@ final class Outbox {
     /** Sends a local change. Changes arrive in order. */
     void take(LocalEvent event) {
         synchronized (sendLock) {
+            useNewestProducer();
             if (!accept(event)) {
                 return;
             }
@@ -102,6 +107,32 @@ final class Outbox {
             } else {
                 send(ChangeKey.ofChange(epochId, event.last()), event.last(), message);
             }
+        }
+    }
+
+    /* A producer whose thread has ended acknowledges nothing, so it is unknown what became of its records. */
+    private void useNewestProducer() {
+        Producer<byte[], byte[]> newest = producers.get();
+        if (!newest.equals(producer)) {
+            if (unacknowledged > 0) {
+                fallBehind();
+            }
+            unacknowledged = 0;
+            producer = newest;
+        }
+    }
+
+    /** Finds the changes that an error has kept from the log, although no later change shows it. To be called about once a second. */
+    void checkForLostChanges() {
+        long made = replica.version().get(identity);
+        synchronized (sendLock) {
+            useNewestProducer();
+        }
+        synchronized (this) {
+            if (!behind && taken < madeAtLastCheck) {
+                fallBehind();
+            }
+            madeAtLastCheck = made;
         }
     }
 
@@ -143,30 +174,42 @@ final class Outbox {
             sent.add(last);
         }
         unacknowledged++;
+        Producer<byte[], byte[]> sender = producer;
         try {
             var record = new ProducerRecord<>(topic, partition, key, value);
             if (clock != null) {
                 ChangeTimes.addTo(record.headers(), clock);
             }
-            var unused = producer.send(record, (metadata, failure) -> acknowledged(failure));
+            var unused = sender.send(record, (metadata, failure) -> acknowledged(sender, failure));
         } catch (RuntimeException refusal) { // as when this thread is interrupted
-            acknowledged(refusal);
+            acknowledged(sender, refusal);
+        } catch (Error failure) { // the buffer of the producer may have half of the record
+            producers.interrupted(sender);
+            throw failure;
         }
     }
 
-    private void acknowledged(@Nullable Exception failure) {
+    private void acknowledged(Producer<byte[], byte[]> sender, @Nullable Exception failure) {
         synchronized (sendLock) {
+            if (!sender.equals(producer)) {
+                return;
+            }
             unacknowledged--;
             if (failure != null) {
                 fallBehind();
             }
-            if (unacknowledged < MAX_UNACKNOWLEDGED) {
-                sendPack();
+            try {
+                if (unacknowledged < MAX_UNACKNOWLEDGED) {
+                    sendPack();
+                }
+            } catch (Error interruption) { // it ends the thread of the producer, which is then replaced
+                fallBehind();
+                throw interruption;
             }
         }
     }
 
-    /** Requests a bundle of all unconfirmed changes. */
+    /** Requests a bundle of all unconfirmed changes. It allocates nothing. */
     void fallBehind() {
         synchronized (this) {
             behind = true;
@@ -194,7 +237,7 @@ final class Outbox {
     }
 
     /** Writes what has changed since the last confirmed change as one bundle. */
-    void catchUp(BundleWriter writer) {
+    void catchUp(BundleWriter writer, Inbox inbox) {
         VersionVector lost;
         long from;
         synchronized (this) {
@@ -205,12 +248,18 @@ final class Outbox {
         }
         VersionVector version = replica.version();
         long last = version.get(identity);
-        Iterator<byte[]> messages = replica.messagesSince(lost == null ? lowered(version, from) : lost);
+        VersionVector since = lost == null ? lowered(version, from) : lost;
+        Iterator<byte[]> messages = inbox.betweenRecords(inbox.paused(() -> replica.messagesSince(since)));
         byte[] epochKey = lost == null ? null : ChangeKey.ofEpoch(identity, epochId); // it may have been truncated too
         writer.write(partition, epochKey, ChangeKey.ofChange(epochId, last), messages);
         synchronized (sendLock) {
             byte[] unused = pack.take(); // the bundle has these changes
-            release(last, lost).forEach(this::take);
+            try {
+                release(last, lost).forEach(this::take);
+            } catch (Error interruption) {
+                fallBehind();
+                throw interruption;
+            }
         }
     }
 
@@ -245,11 +294,13 @@ final class Outbox {
             if (!isBundle && (sent.isEmpty() || sent.peek() != event)) {
                 return; // an earlier send failed, and a bundle will cover both
             }
+        }
+        confirmations.confirm(event); // first, so that it is repeated if an error interrupts it
+        synchronized (this) {
             while (!sent.isEmpty() && sent.peek() <= event) {
                 sent.remove();
             }
         }
-        confirmations.confirm(event);
     }
 
     /** Returns a future that completes when all local changes so far are confirmed. */

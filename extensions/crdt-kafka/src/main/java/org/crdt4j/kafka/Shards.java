@@ -19,6 +19,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.host.HostedTwins;
 import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.threads.ThreadFailure;
 import org.jspecify.annotations.Nullable;
 
 /** The open shards: a {@link Cache} that loads with the {@link ShardOpener} and counts their {@link Footprint}s. Thread-safe. */
@@ -34,6 +35,11 @@ final class Shards {
     private final List<Shard> opening = new CopyOnWriteArrayList<>();
     private final Runnable changed;
     private final BiConsumer<Replica, Replica> replaced;
+    private final ThreadFailure failure;
+
+    /* It is a field because the first use of a literal needs heap. */
+    private final String movingListeners;
+
     private final Set<Integer> writtenAndClosed = ConcurrentHashMap.newKeySet();
     private volatile boolean refusesApplication;
     private volatile boolean closed;
@@ -46,14 +52,17 @@ final class Shards {
      * Creates an empty cache.
      *
      * @param changed called when a shard was opened or closed
-     * @param replaced called with the replica of a displaced shard and its successor
+     * @param replaced called with the replica of a stale shard and its successor
      */
     Shards(
             ShardOpener opener,
             Cache.Limits limits,
             MemoryBudget budget,
             Runnable changed,
-            BiConsumer<Replica, Replica> replaced) {
+            BiConsumer<Replica, Replica> replaced,
+            ThreadFailure failure) {
+        this.failure = failure;
+        this.movingListeners = "moving the listeners to a shard that was opened again";
         this.opener = opener;
         this.limits = limits;
         this.budget = budget;
@@ -106,8 +115,13 @@ final class Shards {
 
         @Override
         public void replaced(Shard before, Shard after) {
-            changed.run();
-            replaced.accept(before.replica, after.replica);
+            try {
+                changed.run();
+                replaced.accept(before.replica, after.replica);
+            } catch (Error lost) { // some listeners may have stayed with the old replica
+                failure.report(movingListeners, lost);
+                throw lost;
+            }
         }
 
         /* An application that listens to all shards has none to close. By default it is refused only when the heap is nearly full. */
@@ -159,7 +173,7 @@ final class Shards {
 
     /** Like {@link #acquire}, but it also works while the instance writes its last states. */
     Shard acquireForStates(int partition) {
-        Shard shard = cache.acquire(partition);
+        Shard shard = acquireAdmitted(partition);
         if (closed) { // concurrently; the engine may have missed this shard
             cache.releaseUnused(shard);
             throw closed();
@@ -169,6 +183,23 @@ final class Shards {
             changed.run();
         }
         return shard;
+    }
+
+    private Shard acquireAdmitted(int partition) {
+        while (true) {
+            Shard shard = cache.acquire(partition);
+            boolean isAdmitted = false;
+            try {
+                isAdmitted = shard.admitsUser();
+                if (isAdmitted) {
+                    return shard;
+                }
+            } finally {
+                if (!isAdmitted) {
+                    cache.releaseUnused(shard);
+                }
+            }
+        }
     }
 
     void release(Shard shard) {

@@ -62,6 +62,10 @@ final class StateProducers implements AutoCloseable {
     @Nullable
     Producer<byte[], byte[]> take(int partition) {
         Kept found = kept.remove(partition);
+        if (found != null && clients.watch.hasEnded(found.producer)) {
+            Clients.close(found.producer, Duration.ZERO);
+            return null;
+        }
         return found == null ? null : found.producer;
     }
 

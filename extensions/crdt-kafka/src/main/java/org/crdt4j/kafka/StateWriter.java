@@ -37,7 +37,7 @@ final class StateWriter {
     private final Clients clients;
     private final TopicLayout layout;
     private final Shards shards;
-    private final Admin admin;
+    private final RenewedClient<Admin> admin;
     private final TopicClasses classes;
     private final AtomicBoolean hasWarnedOfTraces = new AtomicBoolean();
     final StateProducers producers;
@@ -46,7 +46,7 @@ final class StateWriter {
     /* runs between writing and committing the states; for tests */
     volatile Runnable beforeCommit = () -> {};
 
-    StateWriter(Clients clients, TopicLayout layout, Shards shards, Admin admin, TopicClasses classes) {
+    StateWriter(Clients clients, TopicLayout layout, Shards shards, RenewedClient<Admin> admin, TopicClasses classes) {
         this.classes = classes;
         this.clients = clients;
         this.layout = layout;
@@ -83,6 +83,7 @@ final class StateWriter {
     Marker write(int partition) throws InterruptedException, ExecutionException, TimeoutException {
         Shard shard = shards.acquireForStates(partition);
         try {
+            shard.inbox.checkNotInterrupted();
             Producer<byte[], byte[]> kept = producers.take(partition);
             if (kept != null) {
                 try {
@@ -106,8 +107,9 @@ final class StateWriter {
         try {
             marker = write(shard, writer);
         } catch (Throwable failure) {
-            producers.noteFailure(shard.partition, System.nanoTime() - start);
+            long spent = System.nanoTime() - start;
             Clients.close(writer, Duration.ofMillis(Clients.ATTEMPT_MILLIS));
+            producers.noteFailure(shard.partition, spent);
             throw failure;
         }
         producers.giveBack(shard.partition, writer);
@@ -149,7 +151,7 @@ final class StateWriter {
         }
         shard.outbox().confirmation().get(layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
         beforeCommit.run();
-        long first = Clients.offsetOf(states.first().get());
+        long first = Clients.offsetOf(clients.watch.await(writer, states.first()));
         Marker marker = new Marker(
                 layout.shards(),
                 applied.next(),
@@ -164,7 +166,7 @@ final class StateWriter {
         var record = marker.toRecord(layout, shard.partition);
         shard.inbox.names.addTo(
                 record.headers(), ReplicaHost.of(replica).housekeeping().ownersOfRights());
-        long offset = Clients.offsetOf(writer.send(record).get());
+        long offset = Clients.offsetOf(clients.watch.await(writer, writer.send(record)));
         writer.commitTransaction();
         awaitVisible(clients, layout, shard.partition, offset);
         written.incrementAndGet();
@@ -225,6 +227,7 @@ final class StateWriter {
     /* A replica skips what it cannot encode, and counts that with the refused messages. So no message is applied meanwhile. */
     private static <R> R encode(Replica replica, Inbox inbox, Supplier<R> step) {
         return inbox.paused(() -> {
+            inbox.checkNotInterrupted();
             long before = failures(replica);
             R result = step.get();
             if (failures(replica) > before) {
@@ -242,8 +245,10 @@ final class StateWriter {
     }
 
     void deleteBefore(TopicPartition log, long offset) throws InterruptedException, ExecutionException {
-        admin.deleteRecords(Map.of(log, RecordsToDelete.beforeOffset(offset)))
-                .all()
-                .get();
+        Admin present = admin.get();
+        clients.watch.await(
+                present,
+                present.deleteRecords(Map.of(log, RecordsToDelete.beforeOffset(offset)))
+                        .all());
     }
 }

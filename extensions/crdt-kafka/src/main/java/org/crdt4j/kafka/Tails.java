@@ -29,6 +29,7 @@ final class Tails implements AutoCloseable {
     /* It keeps its assignment, since Kafka's client logs each new one. */
     private @Nullable Consumer<byte[], byte[]> consumer;
     private @Nullable RepeatedRequests fetches;
+    private boolean isInterrupted;
 
     Tails(Clients clients, String topic, long limit) {
         this.clients = clients;
@@ -45,6 +46,10 @@ final class Tails implements AutoCloseable {
         if (markers.entrySet().stream().allMatch(each -> each.getValue() >= ends.getOrDefault(each.getKey(), 0L))) {
             return Set.of();
         }
+        if (isInterrupted) { // the consumer may be ahead of the counts, or broken
+            close();
+        }
+        isInterrupted = true;
         Consumer<byte[], byte[]> reader = assigned(markers);
         for (boolean hasRead = true; hasRead && resumeUnread(reader, ends); ) {
             ConsumerRecords<byte[], byte[]> records = reader.poll(POLL);
@@ -53,6 +58,7 @@ final class Tails implements AutoCloseable {
             hasRead = !records.isEmpty();
             watch(reader, hasRead);
         }
+        isInterrupted = false;
         return tails.entrySet().stream()
                 .filter(each -> each.getValue().reaches(limit))
                 .map(Map.Entry::getKey)
@@ -101,8 +107,12 @@ final class Tails implements AutoCloseable {
 
     @Override
     public void close() {
-        if (consumer != null) {
-            Clients.close(consumer, Duration.ZERO);
+        Consumer<byte[], byte[]> present = consumer;
+        consumer = null;
+        fetches = null;
+        tails.clear();
+        if (present != null) {
+            Clients.close(present, Duration.ZERO);
         }
     }
 }

@@ -2,10 +2,11 @@
 package org.crdt4j.kafka;
 
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,11 +19,27 @@ import org.jspecify.annotations.Nullable;
 final class TimedOpening {
 
     private static final long CHECK_MILLIS = 20;
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final class Opening extends FutureTask<Boolean> {
+
+        volatile boolean hasBegun;
+
+        Opening(Callable<Boolean> open) {
+            super(open);
+        }
+
+        @Override
+        public void run() {
+            hasBegun = true;
+            super.run();
+        }
+    }
 
     private final Shards shards;
     private final Contact contact;
     private final Executor threads;
-    private final Map<Integer, Future<?>> running = new ConcurrentHashMap<>();
+    private final Map<Integer, Opening> running = new ConcurrentHashMap<>();
 
     TimedOpening(Shards shards, Contact contact, Executor threads) {
         this.shards = shards;
@@ -37,12 +54,18 @@ final class TimedOpening {
     }
 
     private boolean awaitOpening(int partition, long deadline) throws InterruptedException {
-        Future<?> opening = begin(partition);
+        Opening opening = begin(partition);
+        long start = System.nanoTime();
         do {
             try {
                 opening.get(CHECK_MILLIS, TimeUnit.MILLISECONDS);
                 return true;
-            } catch (TimeoutException notYet) { // the condition of the loop decides
+            } catch (TimeoutException notYet) {
+                if (System.nanoTime() - start > START_NANOS && !opening.hasBegun) {
+                    return true; // no thread can be started, so the caller opens the shard itself
+                }
+            } catch (CancellationException noHeap) {
+                return true;
             } catch (ExecutionException failure) {
                 if (failure.getCause() instanceof KafkaObjectsException ours) {
                     throw ours.copy();
@@ -53,19 +76,26 @@ final class TimedOpening {
         return false;
     }
 
-    private Future<?> begin(int partition) {
-        FutureTask<Boolean> task = new FutureTask<>(() -> {
+    private Opening begin(int partition) {
+        Integer key = partition; // boxed now, since the removal must not need heap
+        Opening task = new Opening(() -> {
             try {
                 return shards.with(partition, shard -> true);
             } finally {
-                running.remove(partition);
+                running.remove(key);
             }
         });
-        Future<?> earlier = running.putIfAbsent(partition, task);
-        if (earlier != null) {
-            return earlier;
+        try {
+            Opening earlier = running.putIfAbsent(key, task);
+            if (earlier != null) {
+                return earlier;
+            }
+            threads.execute(task);
+            return task;
+        } catch (Error noHeap) { // other callers may be waiting for the task already
+            running.remove(key, task);
+            task.cancel(false);
+            throw noHeap;
         }
-        threads.execute(task);
-        return task;
     }
 }
