@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs;
 
+import org.crdt4j.house.ThreadRules;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -32,7 +33,7 @@ final class HouseRulesTest {
             slices().matching(ROOT + ".(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule noThreadCreation = noClasses().should().accessTargetWhere(Impurity.threadCreation());
+    static final ArchRule oneWayToStartThreads = ThreadRules.threadsStartOnlyIn();
 
     @ArchTest
     static final ArchRule noSockets = noClasses().should().dependOnClassesThat(Impurity.networking());

@@ -172,7 +172,7 @@ final class Awareness {
 
     /** Removes the clients of a session, and returns their final states. */
     Map<Long, ClientState> leave(YSession session) {
-        Member member = members.remove(session);
+        Member member = members.get(session);
         Map<Long, ClientState> gone = new HashMap<>();
         entries.forEach((client, entry) -> {
             if (member != null && entry.member == member) {
@@ -180,6 +180,7 @@ final class Awareness {
             }
         });
         gone.forEach((client, state) -> put(client, state, null));
+        members.remove(session); // last, so that a call which lacks heap can be repeated
         return gone;
     }
 

@@ -59,6 +59,13 @@ final class DocumentConnection implements YConnection {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final AtomicBoolean isTokenRequested = new AtomicBoolean();
 
+    private final Cleanup leaving = new Cleanup(this::leave);
+    private final Cleanup telling = new Cleanup(this::tellTheBrowser);
+
+    /* What the browser is told. Without a reason, that is a failure of the server. */
+    private volatile int closeCode;
+    private volatile @Nullable String closeReason;
+
     /* Only the queue writes these three. */
     private volatile @Nullable HeldRefusal held;
     private volatile Permission permission = new Permission(0, YGrant.none(), 0, 0);
@@ -125,7 +132,8 @@ final class DocumentConnection implements YConnection {
                 Question question =
                         latestQuestion.updateAndGet(before -> new Question(before.number + 1, before.token));
                 Permission answer = ask(question, false);
-                queue.executeHereIfIdle(() -> closeOnFailure(() -> take(answer, false)));
+                Runnable taking = () -> take(answer, false);
+                queue.executeHereIfIdle(() -> closeOnFailure(taking));
             });
         }
     }
@@ -171,6 +179,15 @@ final class DocumentConnection implements YConnection {
     }
 
     private void closeOnFailure(Runnable step) {
+        try {
+            closeOnException(step);
+        } catch (Error error) {
+            closeWith(YSession.FAILED, null);
+            editors.rooms.closedAfter(error);
+        }
+    }
+
+    private void closeOnException(Runnable step) {
         try {
             step.run();
         } catch (StoreException outage) { // every browser repeats this every few seconds
@@ -250,15 +267,39 @@ final class DocumentConnection implements YConnection {
     /** Closes the document, and tells the browser why. Thread-safe. */
     @Override
     public void close(int code, String reason) {
+        closeWith(code, reason);
+    }
+
+    private void closeWith(int code, @Nullable String reason) {
         if (!isClosed.getAndSet(true)) {
-            close();
-            channel.close(code, reason);
+            closeCode = code;
+            closeReason = reason;
+            try {
+                leaving.run();
+            } finally {
+                telling.run();
+            }
+        }
+    }
+
+    /* An interrupted attempt may have sent a part of its messages. The next one closes the whole socket, and the browser asks again. */
+    private void tellTheBrowser() {
+        String reason = closeReason;
+        closeReason = null;
+        if (reason != null) {
+            channel.close(closeCode, reason);
+        } else {
+            channel.close(YSession.FAILED, "the server failed");
         }
     }
 
     /** Closes the document because the browser has left. Thread-safe. */
     void close() {
         isClosed.set(true);
+        leaving.run();
+    }
+
+    private void leave() {
         visit.end();
         editors.remove(this);
         YSession present = session;

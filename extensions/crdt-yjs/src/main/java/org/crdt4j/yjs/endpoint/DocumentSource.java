@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import org.crdt4j.spaces.threads.Workers;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.yjs.ReplicatedYDocument;
@@ -31,7 +31,7 @@ interface DocumentSource {
     }
 
     /** Starts the hooks that need a store. The builder lets only spaces have them. */
-    default void start(Hooks.Settings hooks, Executor threads, Consumer<String> accessChanged) {}
+    default void start(Hooks.Settings hooks, Workers threads, Consumer<String> accessChanged) {}
 
     /** Tells the other processes that the rights to a document may have changed, if that is possible. An empty name stands for all. */
     default void accessChanged(String name) {}

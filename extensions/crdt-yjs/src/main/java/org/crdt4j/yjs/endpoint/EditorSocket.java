@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import org.crdt4j.spaces.threads.Retry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,8 @@ final class EditorSocket implements QueuedSession {
 
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+
     private final YEditors editors;
     private final Handshake handshake;
     private final SocketConnection connection;
@@ -44,6 +47,9 @@ final class EditorSocket implements QueuedSession {
     /* The messages before the first request. A page may send its awareness or a message of its own as soon as it is connected. */
     private final List<byte[]> early = new ArrayList<>(0);
     private long earlyBytes;
+
+    private final Cleanup failing = new Cleanup(this::closeAsFailed);
+    private final Cleanup leaving = new Cleanup(this::leaveDocuments);
 
     /* at most one is set */
     private @Nullable Single single;
@@ -93,18 +99,35 @@ final class EditorSocket implements QueuedSession {
 
     @Override
     public void receive(byte[] message) {
-        Task task = route(message);
-        if (task != null) {
-            task.queue().runAndWait(() -> run(task));
+        try {
+            Task task = route(message);
+            if (task != null) {
+                task.queue().runAndWait(() -> run(task));
+            }
+        } catch (Error error) {
+            closeAfter(error);
         }
     }
 
     @Override
     public CompletableFuture<Void> enqueue(byte[] message, boolean mayRunHere) {
-        Task task = route(message);
-        return task == null
-                ? CompletableFuture.completedFuture(null)
-                : task.queue().submit(() -> run(task), mayRunHere && !task.isSlow());
+        try {
+            Task task = route(message);
+            return task == null ? DONE : task.queue().submit(() -> run(task), mayRunHere && !task.isSlow());
+        } catch (Error error) {
+            closeAfter(error);
+            return DONE;
+        }
+    }
+
+    /* A provider never repeats a message on the same socket. All its later edits would wait for the lost one, while it shows "synced". */
+    private void closeAfter(Error error) {
+        failing.run();
+        editors.rooms.closedAfter(error);
+    }
+
+    private void closeAsFailed() {
+        connection.close(YSession.FAILED, "the server failed");
     }
 
     private @Nullable Task route(byte[] message) {
@@ -150,6 +173,14 @@ final class EditorSocket implements QueuedSession {
 
     private void run(Task task) {
         try {
+            runOrRefuse(task);
+        } catch (Error error) {
+            closeAfter(error);
+        }
+    }
+
+    private void runOrRefuse(Task task) {
+        try {
             task.action().run();
         } catch (CorruptDataException invalid) {
             refuse(invalid);
@@ -176,6 +207,15 @@ final class EditorSocket implements QueuedSession {
         if (!isStranger()) {
             editors.workers.execute(turn);
         } else if (editors.threadsOfStrangers.tryAcquire()) {
+            executeAsStranger(turn);
+        } else {
+            Retry onWorkers = new Retry(() -> editors.workers.execute(turn));
+            firstRequests.execute(() -> (isStranger() ? turn : onWorkers).run());
+        }
+    }
+
+    private void executeAsStranger(Runnable turn) {
+        try {
             editors.workers.execute(() -> {
                 try {
                     turn.run();
@@ -183,14 +223,9 @@ final class EditorSocket implements QueuedSession {
                     editors.threadsOfStrangers.release();
                 }
             });
-        } else {
-            firstRequests.execute(() -> {
-                if (isStranger()) {
-                    turn.run();
-                } else {
-                    editors.workers.execute(turn);
-                }
-            });
+        } catch (OutOfMemoryError notTaken) {
+            editors.threadsOfStrangers.release();
+            throw notTaken;
         }
     }
 
@@ -204,11 +239,28 @@ final class EditorSocket implements QueuedSession {
 
     @Override
     public void closed() {
-        closingTasks().forEach(task -> task.queue().runAndWait(task.action()));
+        try {
+            closingTasks().forEach(task -> task.queue().runAndWait(task.action()));
+        } catch (OutOfMemoryError noHeap) {
+            leaving.later();
+        }
     }
 
     @Override
     public CompletableFuture<Void> enqueueClose() {
+        try {
+            return submitClosingTasks();
+        } catch (OutOfMemoryError noHeap) {
+            leaving.later();
+            return DONE;
+        }
+    }
+
+    private void leaveDocuments() {
+        closingTasks().forEach(task -> task.queue().execute(task.action()));
+    }
+
+    private CompletableFuture<Void> submitClosingTasks() {
         return CompletableFuture.allOf(closingTasks().stream()
                 .map(task -> task.queue().submit(task.action(), true))
                 .toArray(CompletableFuture<?>[]::new));

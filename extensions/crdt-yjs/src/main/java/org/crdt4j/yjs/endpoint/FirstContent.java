@@ -124,8 +124,8 @@ final class FirstContent {
         }
         byte[] empty = draft.encode();
         Call call = new Call(Thread.currentThread(), name);
-        calls.add(call);
         try {
+            calls.add(call);
             ApplicationCode.run(() -> hook.accept(name, draft));
         } finally {
             calls.remove(call);
@@ -186,11 +186,25 @@ final class FirstContent {
         /** Notices content that another process has stored, or else begins an attempt if one is due. */
         void resume() {
             if (!isDone() && !noticeContent() && isRunning.compareAndSet(false, true)) {
-                if (!isDone() && rooms.nanoTime.getAsLong() - retryAt >= 0) {
-                    threads.execute(this::attempt);
-                } else {
-                    isRunning.set(false);
+                boolean hasBegun = false;
+                try {
+                    if (!isDone() && rooms.nanoTime.getAsLong() - retryAt >= 0) {
+                        threads.execute(this::attemptOrLeaveToTimer);
+                        hasBegun = true;
+                    }
+                } finally {
+                    if (!hasBegun) {
+                        isRunning.set(false);
+                    }
                 }
+            }
+        }
+
+        private void attemptOrLeaveToTimer() {
+            try {
+                attempt();
+            } catch (OutOfMemoryError noHeap) {
+                rooms.survived(noHeap);
             }
         }
 
@@ -207,12 +221,13 @@ final class FirstContent {
                     pause = 0;
                 }
             } catch (Throwable failure) { // Kotlin code throws checked exceptions too
-                YSession.LOGGER.log(
-                        pause == 0 ? Level.WARNING : Level.DEBUG,
-                        "the first content of the document '" + name + "' is missing, and will be asked for again",
-                        failure);
+                boolean isFirst = pause == 0;
                 pause = Math.max(FIRST_PAUSE_NANOS, Math.min(2 * pause, LONGEST_PAUSE_NANOS));
                 retryAt = rooms.nanoTime.getAsLong() + pause;
+                YSession.LOGGER.log(
+                        isFirst ? Level.WARNING : Level.DEBUG,
+                        "the first content of the document '" + name + "' is missing, and will be asked for again",
+                        failure);
             } finally {
                 isRunning.set(false);
             }

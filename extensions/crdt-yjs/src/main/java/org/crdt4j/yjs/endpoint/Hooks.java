@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +56,9 @@ final class Hooks {
     }
 
     /** Runs the calls that no queue of a document waits for. */
-    final Workers threads = Workers.unlimited("crdt4j-editors-hooks");
+    final Workers threads;
+
+    private final Rooms rooms;
 
     private final @Nullable Consumer<? super YEditor> onConnect;
     private final @Nullable Consumer<? super YEditor> onDisconnect;
@@ -65,7 +68,9 @@ final class Hooks {
     /* By document, in the order of their connects. A list is used only within compute. */
     private final Map<String, List<YEditor>> connected = new ConcurrentHashMap<>();
 
-    Hooks(Settings settings) {
+    Hooks(Settings settings, Rooms rooms) {
+        this.rooms = rooms;
+        threads = Workers.unlimited("crdt4j-editors-hooks", rooms.failure);
         onConnect = settings.onConnect;
         onDisconnect = settings.onDisconnect;
         onStateless = settings.onStateless;
@@ -118,9 +123,12 @@ final class Hooks {
 
         private final SerialQueue calls = SerialQueue.on(threads);
 
-        /* Both are written under the monitor, which is taken only before that of the map. */
+        /* Both are written under the monitor, which is taken only before those of the map, the queue and its pool. */
         private volatile @Nullable YEditor editor;
         private volatile boolean hasEnded;
+
+        @GuardedBy("this")
+        private boolean isEndReported;
 
         /** Reports the connect on the calling thread, unless the visit has ended already. */
         void begin(YEditor arrived) {
@@ -175,22 +183,27 @@ final class Hooks {
             }
         }
 
-        /** Reports the disconnect once, on another thread. It never waits. */
-        void end() {
-            YEditor gone = leave();
-            if (gone != null && onDisconnect != null) {
-                calls.execute(() -> call("onDisconnect", onDisconnect, gone));
+        /** Reports the disconnect once, on another thread. It never waits, and may be repeated if it has lacked heap. */
+        synchronized void end() {
+            hasEnded = true;
+            YEditor gone = editor;
+            if (gone != null && !isEndReported) {
+                connected.computeIfPresent(
+                        gone.document(), (same, editors) -> editors.remove(gone) && editors.isEmpty() ? null : editors);
+                if (onDisconnect != null) {
+                    calls.execute(() -> tellDisconnect(gone));
+                }
+                isEndReported = true;
             }
         }
 
-        private synchronized @Nullable YEditor leave() {
-            YEditor gone = hasEnded ? null : editor;
-            hasEnded = true;
-            if (gone != null) {
-                connected.computeIfPresent(
-                        gone.document(), (same, editors) -> editors.remove(gone) && editors.isEmpty() ? null : editors);
+        /* The hook may have done a part of its work, so it is not called again. */
+        private void tellDisconnect(YEditor gone) {
+            try {
+                call("onDisconnect", onDisconnect, gone);
+            } catch (Error error) {
+                rooms.survived(error);
             }
-            return gone;
         }
     }
 }

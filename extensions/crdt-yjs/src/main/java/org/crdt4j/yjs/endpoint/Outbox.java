@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,9 @@ final class Outbox {
 
     private final long maxBytes;
     private final Runnable failed;
+    private final Consumer<Error> errors;
+    private final Runnable sending = () -> addAndSend(null);
+    private volatile boolean hasEntries;
 
     /* The queue owns the other fields. */
     private final SerialQueue queue = SerialQueue.direct();
@@ -26,8 +31,14 @@ final class Outbox {
     private long bytes;
     private boolean hasFailed;
 
-    /** @param failed called if changes are lost, or more than {@code maxBytes} wait; nothing is sent after that */
-    Outbox(long maxBytes, Runnable failed) {
+    /**
+     * Creates an empty outbox.
+     *
+     * @param failed called if changes or messages are lost, or more than {@code maxBytes} wait; nothing is sent after that
+     * @param errors then gets the error, if one was the cause
+     */
+    Outbox(long maxBytes, Runnable failed, Consumer<Error> errors) {
+        this.errors = errors;
         this.maxBytes = maxBytes;
         this.failed = failed;
     }
@@ -35,15 +46,30 @@ final class Outbox {
     void after(CompletableFuture<Void> stored, int size, Runnable action) {
         Entry entry = new Entry(stored, (long) size + BYTES_OF_AN_ENTRY, action);
         boolean wasStored = stored.isDone();
-        queue.execute(() -> {
-            if (!hasFailed) {
+        queue.execute(() -> addAndSend(entry));
+        if (!wasStored) {
+            var unused = stored.whenComplete((done, failure) -> queue.execute(sending));
+        }
+    }
+
+    /** Sends what is stored. A future drops its callbacks if they lack heap, so the timer calls this. */
+    void resume() {
+        if (hasEntries) {
+            queue.execute(sending);
+        }
+    }
+
+    private void addAndSend(@Nullable Entry entry) {
+        try {
+            if (entry != null && !hasFailed) {
                 entries.add(entry);
                 bytes += entry.bytes;
-                sendStored();
             }
-        });
-        if (!wasStored) {
-            var unused = stored.whenComplete((done, failure) -> queue.execute(this::sendStored));
+            sendStored();
+            hasEntries = !entries.isEmpty();
+        } catch (Error error) {
+            fail();
+            errors.accept(error);
         }
     }
 

@@ -34,6 +34,7 @@ final class Room {
     private final Runnable forget;
     private final Subscription changes;
     private final Subscription others;
+    private final Cleanup release = new Cleanup(this::release);
 
     private volatile OldCopies oldCopies;
 
@@ -57,19 +58,19 @@ final class Room {
         this.renewals = new Renewals(rooms.nanoTime.getAsLong(), backend::askForRenewal);
         long waiting = (long) WAITING_MESSAGES * Math.max(rooms.limits.messageBytes(), 8 << 20);
         this.outbox =
-                new Outbox(waiting, () -> end(backend.closeCode() == 0 ? YSession.RECONNECT : backend.closeCode()));
+                new Outbox(waiting, this::endAfterLoss, rooms::closedAfter);
         this.changes =
                 backend.named().onChange(change -> changed(change.change())); // first, so that no deletion is missed
-        this.document = rooms.configured(backend.named()).untilDeleted();
         try {
+            this.document = rooms.configured(backend.named()).untilDeleted();
             this.oldCopies = readRecord();
-        } catch (RuntimeException failure) {
+            backend.begin();
+            this.growth = new Growth(document, rooms.limits, rooms.memory, backend::hasRoom);
+            this.others = backend.onPresence(this::takeFromOthers);
+        } catch (RuntimeException | Error failure) {
             changes.close();
             throw failure;
         }
-        backend.begin();
-        this.growth = new Growth(document, rooms.limits, rooms.memory, backend::hasRoom);
-        this.others = backend.onPresence(this::takeFromOthers);
     }
 
     /** Returns whether the document is still the present one of its name; the listener may be called later. */
@@ -86,14 +87,22 @@ final class Room {
             oldCopies = readRecord();
         }
         YSession session = factory.apply(this);
+        try {
+            return add(session) ? session : null;
+        } catch (RuntimeException | Error failure) {
+            session.close();
+            throw failure;
+        }
+    }
+
+    private boolean add(YSession session) {
         lock.lock();
         try {
-            if (isClosed) {
-                return null;
+            if (!isClosed) {
+                sessions.add(session);
+                awareness.enter(session);
             }
-            sessions.add(session);
-            awareness.enter(session);
-            return session;
+            return !isClosed;
         } finally {
             lock.unlock();
         }
@@ -139,6 +148,15 @@ final class Room {
     }
 
     private void changed(YChange change) {
+        try {
+            passOn(change);
+        } catch (Error error) {
+            endAfterLoss();
+            rooms.closedAfter(error);
+        }
+    }
+
+    private void passOn(YChange change) {
         if (change.isDeletion()) {
             end(YSession.DELETED);
         } else if (closeCode == 0) {
@@ -164,9 +182,19 @@ final class Room {
         outbox.after(backend.stored(), bytes, action);
     }
 
+    /* The browsers may have missed a message, so they reconnect and synchronise afresh. */
+    private void endAfterLoss() {
+        int code = closeCode != 0 ? closeCode : backend.closeCode();
+        end(code == 0 ? YSession.RECONNECT : code);
+    }
+
     private void end(int code) {
         closeCode = code;
-        sessions.forEach(session -> session.sender.closeWithRoom(code));
+        try {
+            sessions.forEach(session -> session.sender.closeWithRoom(code));
+        } catch (OutOfMemoryError noHeap) { // resume repeats this
+            rooms.survived(noHeap);
+        }
     }
 
     /** Takes the awareness of a browser, and returns the states that it has to renew before the others accept them. */
@@ -252,6 +280,7 @@ final class Room {
             end(code);
         } else {
             long now = rooms.nanoTime.getAsLong();
+            outbox.resume();
             sendAtOnce(waitingPresence.takeAll()); // cursors go on moving while the store is slow
             sessions.forEach(session -> session.sender.tick(now));
             try {
@@ -268,6 +297,7 @@ final class Room {
         }
     }
 
+    /** Removes a session. This may be repeated. */
     void leave(YSession session) {
         sessions.remove(session);
         Map<Long, ClientState> gone;
@@ -281,24 +311,29 @@ final class Room {
             sendToBrowsers(gone);
             backend.share(gone);
         } finally {
-            if (closeIfEmpty()) {
-                forget.run();
-                rooms.closed(this);
-                changes.close();
-                others.close();
-                backend.close();
-            }
+            closeIfEmpty();
         }
     }
 
-    private boolean closeIfEmpty() {
+    void closeIfEmpty() {
+        boolean closes;
         lock.lock();
         try {
-            boolean closes = !isClosed && sessions.isEmpty();
+            closes = !isClosed && sessions.isEmpty();
             isClosed |= closes;
-            return closes;
         } finally {
             lock.unlock();
         }
+        if (closes) {
+            release.run();
+        }
+    }
+
+    private void release() {
+        forget.run();
+        rooms.closed(this);
+        changes.close();
+        others.close();
+        backend.close();
     }
 }

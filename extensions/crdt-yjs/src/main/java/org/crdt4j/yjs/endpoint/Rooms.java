@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import static org.crdt4j.spaces.threads.Shortage.isCauseOf;
+
+import org.crdt4j.spaces.threads.ThreadFailure;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** The documents that are open here. The first editor loads a document, and only those of the same one wait for that. Thread-safe. */
 final class Rooms {
 
+    /* The first use of a literal needs heap. */
+    private final String serving = "serving a browser";
+
+    final ThreadFailure failure =
+            new ThreadFailure("the editors", "Close the server for editors and start it again, or restart the process");
     final YLimits limits;
     final LongSupplier nanoTime;
     final WorkingMemory memory;
@@ -26,7 +34,7 @@ final class Rooms {
     boolean isKeepingDeleted;
 
     private final Function<String, DocumentBackend> backends;
-    private final Map<String, CompletableFuture<Room>> byName = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<@Nullable Room>> byName = new ConcurrentHashMap<>();
 
     /* This includes rooms that have been replaced under their name, until their last session has left. */
     private final Set<Room> open = ConcurrentHashMap.newKeySet();
@@ -47,20 +55,49 @@ final class Rooms {
         return isKeepingDeleted ? document.keepingDeleted() : document;
     }
 
+    /** Notes an error after which the caller has closed whatever may have lost a message. Any but a shortage is thrown again. */
+    void closedAfter(Error error) {
+        failure.survived(serving, error);
+        if (!isCauseOf(error)) {
+            throw error;
+        }
+    }
+
+    /** Notes a failure of work that is taken up again later. */
+    void survived(Throwable thrown) {
+        failure.survived(serving, thrown);
+    }
+
     /** Adds a session to the room of a document, which is opened if necessary. */
     YSession enter(String name, Function<Room, YSession> sessions) {
         while (true) {
-            CompletableFuture<Room> mine = new CompletableFuture<>();
-            CompletableFuture<Room> present = byName.putIfAbsent(name, mine);
-            if (present == null) {
-                return openRoom(name, mine, sessions);
+            CompletableFuture<@Nullable Room> mine = new CompletableFuture<>();
+            CompletableFuture<@Nullable Room> present;
+            try {
+                present = byName.putIfAbsent(name, mine);
+                if (present == null) {
+                    return openRoom(name, mine, sessions);
+                }
+            } catch (RuntimeException | Error failure) {
+                giveUp(name, mine, failure);
+                throw failure;
             }
             Room room = await(present);
-            YSession session = room.isCurrent() ? room.enter(sessions) : null;
-            if (session != null) {
+            YSession session = room != null && room.isCurrent() ? room.enter(sessions) : null;
+            if (room != null && session != null) {
                 return joined(room, session);
             }
             byName.remove(name, present);
+        }
+    }
+
+    /* The editors that wait share the failure. If there is no heap for that, each of them tries by itself. */
+    private void giveUp(String name, CompletableFuture<@Nullable Room> opening, Throwable failure) {
+        byName.remove(name, opening);
+        try {
+            opening.completeExceptionally(failure);
+        } finally {
+            opening.complete(null);
         }
     }
 
@@ -74,26 +111,26 @@ final class Rooms {
         }
     }
 
-    private YSession openRoom(String name, CompletableFuture<Room> future, Function<Room, YSession> sessions) {
-        DocumentBackend backend = null;
+    private YSession openRoom(String name, CompletableFuture<@Nullable Room> future, Function<Room, YSession> sessions) {
+        DocumentBackend backend = backends.apply(name);
+        Room room = null;
         try {
-            backend = backends.apply(name);
-            Room room = new Room(name, backend, this, () -> byName.remove(name, future));
-            YSession session = Objects.requireNonNull(room.enter(sessions));
+            room = new Room(name, backend, this, () -> byName.remove(name, future));
             open.add(room);
+            YSession session = Objects.requireNonNull(room.enter(sessions));
             future.complete(room);
             return session;
         } catch (RuntimeException | Error failure) {
-            byName.remove(name, future);
-            future.completeExceptionally(failure);
-            if (backend != null) {
+            if (room != null) {
+                room.closeIfEmpty();
+            } else {
                 backend.close();
             }
             throw failure;
         }
     }
 
-    private static Room await(CompletableFuture<Room> loading) {
+    private static @Nullable Room await(CompletableFuture<@Nullable Room> loading) {
         try {
             return loading.join();
         } catch (CompletionException failure) {
@@ -104,7 +141,7 @@ final class Rooms {
     /** Returns the room of a document if it is open; does not wait for one that is being opened. */
     @Nullable
     Room find(String name) {
-        CompletableFuture<Room> room = byName.get(name);
+        CompletableFuture<@Nullable Room> room = byName.get(name);
         return room == null || !room.isDone() || room.isCompletedExceptionally() ? null : room.join();
     }
 

@@ -34,6 +34,11 @@ final class Sender {
     private final Runnable closed;
     private final SerialQueue queue = SerialQueue.direct();
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final Cleanup closing = new Cleanup(this::finishClosing);
+
+    /* What the browser is still to be told. The code is 0 if the socket has closed, and the reason is null if the code implies it. */
+    private volatile int closeCode;
+    private volatile @Nullable String closeReason;
 
     /* null if the browser is up to date */
     private @Nullable Backlog backlog;
@@ -80,9 +85,20 @@ final class Sender {
                     task.run();
                 }
             } catch (RuntimeException failure) {
-                failed.accept(failure);
+                fail(failure);
+            } catch (Error error) {
+                closeAfter(error);
             }
         });
+    }
+
+    /** Closes the connection with the code for a failure. If there is no heap to find that code, the browser is told to reconnect. */
+    void fail(RuntimeException failure) {
+        try {
+            failed.accept(failure);
+        } catch (Error error) {
+            closeAfter(error);
+        }
     }
 
     /** Sends a message even if the browser is slow. */
@@ -343,8 +359,8 @@ final class Sender {
 
     /* A socket that is closing may throw an exception. That must not keep a change from the other browsers. */
     private void broken(RuntimeException failure) {
-        YSession.LOGGER.log(Level.DEBUG, "sending to a browser failed", failure);
         close(YSession.FAILED, "sending failed");
+        YSession.LOGGER.log(Level.DEBUG, "sending to a browser failed", failure);
     }
 
     boolean isClosed() {
@@ -353,23 +369,27 @@ final class Sender {
 
     /** Stops sending, because the socket has closed. */
     void close() {
-        finish(() -> {});
+        close(0, null);
     }
 
-    /** Stops sending, and closes the connection. */
-    void close(int code, String reason) {
-        finish(() -> closeConnection(code, reason));
+    /** Stops sending, and closes the connection. Whatever fails for lack of heap is made up for later. */
+    void close(int code, @Nullable String reason) {
+        if (!isClosed.getAndSet(true)) {
+            closeReason = reason;
+            closeCode = code;
+            closing.run();
+        }
+    }
+
+    /** Closes the connection, because an error may have lost a message in either direction. The browser then synchronises afresh. */
+    void closeAfter(Error error) {
+        close(YSession.FAILED, null);
+        room.rooms.closedAfter(error);
     }
 
     /** Closes the connection because the room has ended. A browser that has not seen the deleted document may try the next one. */
     void closeWithRoom(int code) {
-        finish(() -> {
-            if (code == YSession.DELETED && isSynchronised) {
-                closeConnection(YSession.DELETED, "the document was deleted");
-            } else {
-                closeConnection(YSession.RECONNECT, "the document is loaded again");
-            }
-        });
+        close(code == YSession.DELETED ? YSession.DELETED : YSession.RECONNECT, null);
     }
 
     /** Closes the connection of a browser that has edits of a deleted document. */
@@ -378,14 +398,36 @@ final class Sender {
         close(YSession.DELETED, "the document was deleted");
     }
 
-    private void finish(Runnable last) {
-        if (!isClosed.getAndSet(true)) {
-            queue.execute(() -> {
-                backlog = null;
-                last.run();
-            });
-            closed.run();
+    private void finishClosing() {
+        queue.execute(this::tellOrTryAgain);
+        closed.run();
+    }
+
+    /* The queue may run this on the thread of another task, which would not repeat it. */
+    private void tellOrTryAgain() {
+        try {
+            tellTheBrowser();
+        } catch (OutOfMemoryError noHeap) {
+            closing.later();
         }
+    }
+
+    private void tellTheBrowser() {
+        backlog = null;
+        int code = closeCode;
+        String reason = closeReason;
+        if (code == 0) {
+            return;
+        } else if (reason != null) {
+            closeConnection(code, reason);
+        } else if (code == YSession.FAILED) {
+            closeConnection(code, "the server failed");
+        } else if (code == YSession.DELETED && isSynchronised) {
+            closeConnection(code, "the document was deleted");
+        } else {
+            closeConnection(YSession.RECONNECT, "the document is loaded again");
+        }
+        closeCode = 0;
     }
 
     private void closeConnection(int code, String reason) {

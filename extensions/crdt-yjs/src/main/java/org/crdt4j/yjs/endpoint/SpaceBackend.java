@@ -134,7 +134,10 @@ final class SpaceBackend implements DocumentBackend {
 
     @Override
     public void close() {
-        presence.finish();
-        seat.close();
+        try {
+            presence.finish();
+        } finally {
+            seat.close();
+        }
     }
 }

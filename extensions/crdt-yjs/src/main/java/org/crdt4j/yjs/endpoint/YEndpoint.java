@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import java.util.Optional;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
@@ -69,7 +70,11 @@ public final class YEndpoint<U> {
         YAccess allowed = Objects.requireNonNullElse(access.apply(document, user), YAccess.NONE);
         YSession.Editor editor = new YSession.Editor(allowed, user, "");
         YSession session = rooms.enter(document, room -> new YSession(room, connection, Protocol.Y_WEBSOCKET, editor));
-        session.begin();
+        try {
+            session.begin();
+        } catch (Error error) {
+            session.sender.closeAfter(error);
+        }
         return session;
     }
 
@@ -79,6 +84,17 @@ public final class YEndpoint<U> {
      */
     public void resume() {
         rooms.resume();
+    }
+
+    /**
+     * Returns the first {@link Error} after which this endpoint cannot be sure that it works. A passing lack of heap is none: it closes the
+     * connections that may have lost a message.
+     *
+     * @return the work and its failure, until a new endpoint is created; empty while all is well
+     * @since 1.4.0
+     */
+    public Optional<String> threadFailure() {
+        return rooms.failure.get();
     }
 
     /**

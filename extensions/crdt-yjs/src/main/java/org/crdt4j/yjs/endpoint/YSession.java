@@ -139,15 +139,21 @@ public final class YSession implements AutoCloseable {
 
     /**
      * Handles a binary message of the browser. One that is invalid or too large changes nothing and closes the connection. Edits for which the
-     * user has no right or the document no room are refused without closing it. An empty message is a heartbeat, and is ignored.
+     * user has no right or the document no room are refused without closing it. A lack of heap closes it with a code after which the browser
+     * reconnects and sends its edits again. An empty message is a heartbeat, and is ignored.
      */
     public void receive(byte[] message) {
         int limit = room.rooms.limits.messageBytes();
         if (message.length > limit) {
             sender.close(TOO_LARGE, "the message has more than " + limit + " bytes");
         } else if (message.length > 0) {
-            ByteInput in = new ByteInput(message);
-            received.execute(() -> guard(() -> take(in.number(), in)));
+            try {
+                ByteInput in = new ByteInput(message);
+                Runnable taking = () -> take(in.number(), in);
+                received.execute(() -> guard(taking));
+            } catch (Error error) {
+                sender.closeAfter(error);
+            }
         }
     }
 
@@ -164,7 +170,9 @@ public final class YSession implements AutoCloseable {
             action.run();
             sender.resume();
         } catch (RuntimeException failure) {
-            fail(failure);
+            sender.fail(failure);
+        } catch (Error error) {
+            sender.closeAfter(error);
         }
     }
 

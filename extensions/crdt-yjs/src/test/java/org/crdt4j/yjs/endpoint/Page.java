@@ -35,6 +35,9 @@ final class Page implements SocketConnection {
     volatile int closeCode;
     volatile long queuedBytes;
 
+    /** Runs at the start of each call that the server makes of this socket. */
+    volatile Runnable beforeCall = () -> {};
+
     /** For each call of {@link #sendTogether} that has ended, the number of its messages. */
     final Queue<Integer> groups = new ConcurrentLinkedQueue<>();
 
@@ -185,6 +188,7 @@ final class Page implements SocketConnection {
 
     @Override
     public void send(byte[] message) {
+        beforeCall.run();
         if (closeCode == 0) {
             sent.incrementAndGet();
             arrived.add(message);
@@ -193,6 +197,7 @@ final class Page implements SocketConnection {
 
     @Override
     public void sendTogether(Runnable sending) {
+        beforeCall.run();
         int before = sent.get();
         sending.run();
         groups.add(sent.get() - before);
@@ -200,11 +205,13 @@ final class Page implements SocketConnection {
 
     @Override
     public long queuedBytes() {
+        beforeCall.run();
         return queuedBytes;
     }
 
     @Override
     public void close(int code, String reason) {
+        beforeCall.run();
         closeCode = code;
     }
 }
