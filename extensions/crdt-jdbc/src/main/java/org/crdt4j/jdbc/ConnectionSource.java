@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import org.crdt4j.spaces.threads.Workers;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,7 +49,8 @@ final class ConnectionSource {
 
     /** Borrows a connection, and gives it a network timeout if the source has none. */
     BorrowedConnection borrow(int timeoutMillis) throws SQLException {
-        BorrowedConnection borrowed = BorrowedConnection.of(connect(), timeoutMillis);
+        BorrowedConnection borrowed = new BorrowedConnection();
+        borrowed.take(connect(), timeoutMillis);
         hasOwnTimeout = borrowed.hasOwnTimeout();
         return borrowed;
     }
@@ -61,8 +62,8 @@ final class ConnectionSource {
 
     private Connection connect() throws SQLException {
         Wait wait = new Wait();
-        waits.add(wait);
         try {
+            waits.add(wait);
             watch();
             return source.getConnection();
         } catch (SQLTransientConnectionException timeout) {
@@ -78,8 +79,11 @@ final class ConnectionSource {
     /* One task looks at all waits, so that a call does not need a timer of its own. */
     private void watch() {
         if (!isWatching.get() && isWatching.compareAndSet(false, true)) {
-            CompletableFuture.delayedExecutor(longWait.toNanos() / 8, TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(this::check);
+            try {
+                Workers.shared().after("watching the waits for connections", longWait.dividedBy(8), this::check);
+            } catch (OutOfMemoryError shortage) { // the call can do without, and the next one tries again
+                isWatching.set(false);
+            }
         }
     }
 
@@ -92,8 +96,7 @@ final class ConnectionSource {
         long longest = waits.stream().mapToLong(wait -> now - wait.start).max().orElse(0);
         if (longest >= longWait.toNanos()) {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(longest);
-            /* This thread runs the timeouts of all futures in the process, so it must not wait for the log. */
-            var unused = CompletableFuture.runAsync(() -> warn("A call has waited " + seconds + " s for a connection"));
+            warn("A call has waited " + seconds + " s for a connection");
         }
     }
 

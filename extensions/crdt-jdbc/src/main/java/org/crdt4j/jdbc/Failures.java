@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import org.crdt4j.spaces.threads.Shortage;
 import java.sql.SQLException;
 import java.util.Set;
 import org.crdt4j.spaces.store.StoreException;
@@ -20,6 +21,11 @@ final class Failures {
             return new StoreException("cannot " + action + ": " + NO_HEAP_IN_SQLITE, new OutOfMemoryError(NO_HEAP_IN_SQLITE));
         }
         return new StoreException("cannot " + action + ": " + describe(failure), failure);
+    }
+
+    /** Returns whether a failure may have struck anywhere, also within the driver or before a rollback. */
+    static boolean leavesConnectionInDoubt(Throwable failure) {
+        return failure instanceof VirtualMachineError || Shortage.isCauseOf(failure);
     }
 
     private static String describe(SQLException failure) {

@@ -92,9 +92,16 @@ final class FileConnections implements Connections {
         @GuardedBy("lock")
         private @Nullable Session session;
 
+        /* Whether the connection is still to be closed. It may hold a transaction, and with that the lock of the file. */
+        @GuardedBy("lock")
+        private boolean isDiscarded;
+
         <R extends @Nullable Object> R use(Session.Work<R> work) throws SQLException {
             lock.lock();
             try {
+                if (isDiscarded) {
+                    discard();
+                }
                 if (closed) {
                     throw new SQLException("the store is closed");
                 }
@@ -108,6 +115,11 @@ final class FileConnections implements Connections {
             } catch (SQLException failure) {
                 discard(); // the driver closes a statement that has failed
                 throw failure;
+            } catch (RuntimeException | Error failure) {
+                if (Failures.leavesConnectionInDoubt(failure)) {
+                    discard();
+                }
+                throw failure;
             } finally {
                 lock.unlock();
             }
@@ -116,15 +128,22 @@ final class FileConnections implements Connections {
         void discard() {
             lock.lock();
             try {
-                Session discarded = session;
-                session = null;
-                if (discarded != null) {
-                    discarded.connection().close();
+                isDiscarded = true;
+                if (session != null) {
+                    close(session.connection());
                 }
-            } catch (SQLException failure) {
-                Listeners.LOG.log(Level.DEBUG, "cannot close " + url, failure);
+                session = null;
+                isDiscarded = false;
             } finally {
                 lock.unlock();
+            }
+        }
+
+        private void close(Connection connection) {
+            try {
+                connection.close();
+            } catch (SQLException failure) {
+                Listeners.LOG.log(Level.DEBUG, "cannot close " + url, failure);
             }
         }
     }

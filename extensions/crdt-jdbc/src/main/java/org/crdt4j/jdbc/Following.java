@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import java.util.concurrent.TimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -159,7 +160,10 @@ final class Following {
     }
 
     private void await(CompletableFuture<Void> stored) {
-        stored.copy().orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).join();
+        if (!Futures.isDoneWithin(stored, timeout)) {
+            throw new CompletionException(new TimeoutException());
+        }
+        stored.join();
     }
 
     private void askTheStore() {
@@ -234,11 +238,7 @@ final class Following {
 
         /* The application may hold the other connections of the pool. The store then needs this one. */
         private void awaitCommitOfSpaces() {
-            CompletableFuture<Void> shortWait = stored.copy();
-            shortWait
-                    .completeOnTimeout(null, COMMIT_WAIT.toNanos(), TimeUnit.NANOSECONDS)
-                    .join();
-            if (!stored.isDone() && !SpareConnection.answers(Following.this::askTheStore, STORE_WAIT)) {
+            if (!Futures.isDoneWithin(stored, COMMIT_WAIT) && !SpareConnection.answers(Following.this::askTheStore, STORE_WAIT)) {
                 throw new StoreException(
                         "the store cannot confirm what the handler has read: it does not answer, or the pool has no second connection",
                         null);
@@ -248,8 +248,8 @@ final class Following {
 
         private void call(Space space, Connection connection) {
             checkWhole(space);
-            inHandler.add(Thread.currentThread());
             try {
+                inHandler.add(Thread.currentThread());
                 handler.handle(space, connection);
             } catch (Exception failure) {
                 throw new CompletionException(failure);

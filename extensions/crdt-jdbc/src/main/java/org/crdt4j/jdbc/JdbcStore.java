@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.platform.Logger;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -47,6 +49,11 @@ public final class JdbcStore implements Store {
     private volatile @Nullable String schema;
     private volatile boolean checked;
     private volatile boolean closed;
+
+    private final ThreadFailure threadFailure = new ThreadFailure(
+            Logger.named(Listeners.LOG.getName()),
+            "the store",
+            "Close the spaces and open them with a new store, or restart the process");
 
     /* guarded by this */
     private volatile @Nullable Receiver receiver;
@@ -392,7 +399,7 @@ public final class JdbcStore implements Store {
         synchronized (this) {
             if (receiver == null && listening != null && !closed) {
                 Supplier<Dialect> ready = () -> call("listen", each -> each);
-                receiver = new Receiver(ready, listening, listening == connections, notifications, listeners);
+                receiver = new Receiver(ready, listening, listening == connections, notifications, listeners, threadFailure);
                 receiver.start();
             }
         }
@@ -415,7 +422,18 @@ public final class JdbcStore implements Store {
                 return query(action, work.in(names));
             }
         };
-        return QuietFollowing.start(this, call(action, Dialect::database), steps, plan, handler);
+        return QuietFollowing.start(this, call(action, Dialect::database), steps, plan, handler, threadFailure);
+    }
+
+    /**
+     * Returns the first {@link Error} after which the threads of this store cannot be sure that they work. They listen to other processes, and
+     * call the hook {@code onChanged} of editors. A passing lack of heap or threads is not reported.
+     *
+     * @return the work and its failure; empty while all is well
+     * @since 1.4.0
+     */
+    public Optional<String> threadFailure() {
+        return threadFailure.get();
     }
 
     @Override

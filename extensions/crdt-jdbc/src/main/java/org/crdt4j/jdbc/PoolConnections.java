@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import org.crdt4j.spaces.threads.Workers;
+import java.time.Duration;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
@@ -34,10 +32,6 @@ final class PoolConnections implements Connections {
 
     private final ConnectionSource pool;
     private final AtomicLong served = new AtomicLong();
-
-    /** Runs large requests. It has no thread while there are none, and so needs no shutdown. */
-    private final Executor senders = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), PoolConnections::newSender);
 
     /**
      * Each timeout doubles the time for large requests, so that one gets through a slow link in the end. There is a count for each power of two
@@ -83,12 +77,12 @@ final class PoolConnections implements Connections {
 
     private static <R extends @Nullable Object> R run(BorrowedConnection connection, Session.Work<R> work)
             throws SQLException {
-        try (connection;
-                Session session = connection.openSession()) {
-            try {
+        try (connection) {
+            try (Session session = connection.openSession()) {
                 return work.on(session);
-            } catch (SQLException failure) {
-                if (isReadOnly(failure)) {
+            } catch (SQLException | RuntimeException | Error failure) {
+                connection.discardIfInDoubt(failure);
+                if (failure instanceof SQLException ofDriver && isReadOnly(ofDriver)) {
                     connection.abort(Runnable::run);
                 }
                 throw failure;
@@ -106,28 +100,21 @@ final class PoolConnections implements Connections {
         long assumedMillis = bytes / BYTES_PER_MILLI;
         long millis = connection.timeoutMillis() + (assumedMillis << Math.min(timeoutsBySize.get(sizeClass), 8));
         long start = System.nanoTime();
-        CompletableFuture<R> outcome = new CompletableFuture<>();
-        senders.execute(() -> {
-            try {
-                outcome.complete(run(connection, work));
-            } catch (SQLException | RuntimeException | Error failure) {
-                outcome.completeExceptionally(failure);
-            }
-        });
+        CompletableFuture<R> outcome = sendOnAnotherThread(connection, work, millis);
+        if (outcome.isCancelled()) {
+            timeoutsBySize.incrementAndGet(sizeClass);
+            throw new SQLTimeoutException(
+                    "the database has not taken a request of " + bytes + " bytes within " + millis + " ms");
+        }
         try {
-            R result = outcome.orTimeout(millis, TimeUnit.MILLISECONDS).join();
+            R result = outcome.join();
             if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) <= assumedMillis) {
                 timeoutsBySize.set(sizeClass, 0);
             }
             return result;
         } catch (CompletionException wrapper) {
             Throwable failure = wrapper.getCause();
-            if (failure instanceof TimeoutException) {
-                timeoutsBySize.incrementAndGet(sizeClass);
-                connection.abort(senders);
-                throw new SQLTimeoutException(
-                        "the database has not taken a request of " + bytes + " bytes within " + millis + " ms");
-            } else if (failure instanceof SQLException ofDriver) {
+            if (failure instanceof SQLException ofDriver) {
                 throw ofDriver;
             } else if (failure instanceof Error error) {
                 throw error;
@@ -136,10 +123,34 @@ final class PoolConnections implements Connections {
         }
     }
 
-    private static Thread newSender(Runnable task) {
-        Thread thread = new Thread(task, "crdt4j-jdbc-send");
-        thread.setDaemon(true);
-        return thread;
+    /* Returns a future that is done. It is cancelled if the time is up, and a request that has got no thread until then is never sent. */
+    private static <R extends @Nullable Object> CompletableFuture<R> sendOnAnotherThread(
+            BorrowedConnection connection, Session.Work<R> work, long millis) {
+        try {
+            CompletableFuture<R> outcome = new CompletableFuture<>();
+            Workers.shared().execute(() -> {
+                try {
+                    outcome.complete(run(connection, session -> workUnlessLate(work, session, outcome)));
+                } catch (SQLException | RuntimeException | Error failure) {
+                    outcome.completeExceptionally(failure);
+                }
+            });
+            if (!Futures.isDoneWithin(outcome, Duration.ofMillis(millis)) && outcome.cancel(false)) {
+                connection.abort(Workers.shared());
+            }
+            return outcome;
+        } catch (Error error) {
+            connection.discardIfInDoubt(error);
+            throw error;
+        }
+    }
+
+    private static <R extends @Nullable Object> R workUnlessLate(
+            Session.Work<R> work, Session session, CompletableFuture<R> outcome) throws SQLException {
+        if (outcome.isCancelled()) {
+            throw new SQLTimeoutException("the caller has given up");
+        }
+        return work.on(session);
     }
 
     /** Returns whether a thread is waiting for a connection. */

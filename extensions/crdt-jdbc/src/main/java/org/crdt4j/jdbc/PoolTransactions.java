@@ -18,19 +18,26 @@ record PoolTransactions(ConnectionSource pool, Duration timeout) implements Spac
 
     @Override
     public void run(Work work) throws SQLException {
-        try (BorrowedConnection borrowed = pool.borrow(Math.toIntExact(timeout.toMillis()) + MARGIN_MILLIS);
-                Session session = borrowed.openSession()) {
-            Connection connection = session.connection();
-            connection.setAutoCommit(false);
-            try {
-                work.run(connection);
-                connection.commit();
+        try (BorrowedConnection borrowed = pool.borrow(Math.toIntExact(timeout.toMillis()) + MARGIN_MILLIS)) {
+            try (Session session = borrowed.openSession()) {
+                run(work, session.connection());
             } catch (SQLException | RuntimeException | Error failure) {
-                rollBack(connection, failure);
+                borrowed.discardIfInDoubt(failure);
                 throw failure;
             }
-            connection.setAutoCommit(true);
         }
+    }
+
+    private static void run(Work work, Connection connection) throws SQLException {
+        connection.setAutoCommit(false);
+        try {
+            work.run(connection);
+            connection.commit();
+        } catch (SQLException | RuntimeException | Error failure) {
+            rollBack(connection, failure);
+            throw failure;
+        }
+        connection.setAutoCommit(true);
     }
 
     private static void rollBack(Connection connection, Throwable failure) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.spaces.threads.Shortage;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -40,6 +42,8 @@ final class QuietFollowing implements QuietFollower {
     private final FollowerQueue.Steps steps;
     private final FollowerTables tables;
     private final FollowerQueue queue;
+    private final ThreadFailure failure;
+    private final String work;
     private final Workers threads;
     private final Map<Held, Times> running = new ConcurrentHashMap<>();
 
@@ -48,23 +52,26 @@ final class QuietFollowing implements QuietFollower {
 
     private volatile boolean isClosed;
 
-    private QuietFollowing(Store store, Database kind, FollowerQueue.Steps steps, Plan plan, Consumer<String> handler) {
+    private QuietFollowing(Store store, Database kind, FollowerQueue.Steps steps, Plan plan, Consumer<String> handler, ThreadFailure failure) {
+        this.failure = failure;
+        this.work = "the follower '" + plan.name() + "'";
         this.plan = plan;
         this.handler = handler;
         this.steps = steps;
         tables = new FollowerTables(plan.name(), kind, true);
         queue = new FollowerQueue(plan.name(), plan.prefix(), tables, steps, () -> store);
-        threads = Workers.unlimited("crdt4j-follower-" + plan.name());
+        threads = Workers.unlimited("crdt4j-follower-" + plan.name(), failure);
     }
 
     /** Registers a follower in the database of a store, and starts it. */
     static QuietFollower start(
-            Store store, Database kind, FollowerQueue.Steps steps, Plan plan, Consumer<String> handler) {
-        QuietFollowing follower = new QuietFollowing(store, kind, steps, plan, handler);
-        follower.threads.execute(follower::follow);
+            Store store, Database kind, FollowerQueue.Steps steps, Plan plan, Consumer<String> handler, ThreadFailure failure) {
+        QuietFollowing follower = new QuietFollowing(store, kind, steps, plan, handler, failure);
+        follower.threads.loop(follower.work, follower::follow);
         return follower;
     }
 
+    /* After an error or a shortage, the pool calls this again. */
     private void follow() {
         boolean isFailing = false;
         while (!isClosed) {
@@ -76,10 +83,13 @@ final class QuietFollowing implements QuietFollower {
                     beginCalls();
                 }
                 isFailing = false;
-            } catch (RuntimeException | Error failure) {
+            } catch (RuntimeException thrown) {
+                if (Shortage.isCauseOf(thrown)) {
+                    throw thrown;
+                }
                 Level level = isFailing || isClosed ? Level.DEBUG : Level.WARNING;
                 Listeners.LOG.log(
-                        level, "The follower '" + plan.name() + "' cannot work now, and keeps trying.", failure);
+                        level, "The follower '" + plan.name() + "' cannot work now, and keeps trying.", thrown);
                 isFailing = true;
             }
             if (!hasMore) {
@@ -127,11 +137,19 @@ final class QuietFollowing implements QuietFollower {
             if (!isClosed && !isRunning(space)) {
                 long holder = JdbcLease.RANDOM.nextLong() | 1;
                 Optional<Held> taken = steps.write(session -> tables.hold(session, space, holder, plan.takeover()));
-                taken.ifPresent(held -> {
-                    running.put(held, new Times(System.nanoTime(), now));
-                    threads.execute(() -> call(held));
-                });
+                taken.ifPresent(held -> beginCall(held, now));
             }
+        }
+    }
+
+    /* The hold of a call that cannot begin must not be renewed. It then ends, and the call is made after all. */
+    private void beginCall(Held held, long heldAt) {
+        try {
+            running.put(held, new Times(System.nanoTime(), heldAt));
+            threads.execute(() -> call(held));
+        } catch (Error notBegun) {
+            running.remove(held);
+            throw notBegun;
         }
     }
 
@@ -142,6 +160,17 @@ final class QuietFollowing implements QuietFollower {
 
     private void call(Held held) {
         try {
+            callOrWarn(held);
+        } catch (Error unrecorded) { // the call is repeated when its hold has ended
+            failure.survived(work, unrecorded);
+        } finally {
+            running.remove(held);
+            wakeUps.release();
+        }
+    }
+
+    private void callOrWarn(Held held) {
+        try {
             callAndRecord(held);
         } catch (RuntimeException unrecorded) {
             Listeners.LOG.log(
@@ -149,18 +178,15 @@ final class QuietFollowing implements QuietFollower {
                     "The follower '" + plan.name() + "' cannot record its call for the space '"
                             + held.waiting().space() + "', so the call will be repeated.",
                     unrecorded);
-        } finally {
-            running.remove(held);
-            wakeUps.release();
         }
     }
 
     private void callAndRecord(Held held) {
         try {
             ApplicationCode.run(() -> handler.accept(held.waiting().space()));
-        } catch (Throwable failure) { // Kotlin code throws checked exceptions too
+        } catch (Throwable thrown) { // Kotlin code throws checked exceptions too
             boolean unused = Thread.interrupted(); // a pool would refuse a connection
-            queue.retryLater(held.waiting(), failure, session -> tables.release(session, held));
+            queue.retryLater(held.waiting(), thrown, session -> tables.release(session, held));
             return;
         }
         steps.write(session -> {

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.platform.Logger;
+import java.util.Optional;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -93,7 +98,9 @@ public final class SpaceFollower implements AutoCloseable {
     private final Duration pollEvery;
     private final Duration timeout;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final Thread thread;
+    private final ThreadFailure failure;
+    private final Workers threads;
+    private volatile @Nullable Thread thread;
 
     private SpaceFollower(Builder builder, Following following) {
         name = builder.name;
@@ -101,8 +108,11 @@ public final class SpaceFollower implements AutoCloseable {
         timeout = builder.timeout;
         this.following = following;
         lags = new Sampler<>(following::lag);
-        thread = new Thread(null, this::follow, "crdt4j-follower-" + name, 0, false);
-        thread.setDaemon(true);
+        failure = new ThreadFailure(
+                Logger.named(Listeners.LOG.getName()),
+                "the follower '" + name + "'",
+                "Close the follower and start it again, or restart the process");
+        threads = Workers.unlimited("crdt4j-follower-" + name, failure);
     }
 
     /**
@@ -145,6 +155,18 @@ public final class SpaceFollower implements AutoCloseable {
         return lags.fetch();
     }
 
+    /**
+     * Returns the first {@link Error} of the follower's own work after which it cannot be sure that it works, such as a class that could not be
+     * initialised. The follower goes on trying; close it and start it again, or restart the process. A passing lack of heap or threads is not
+     * reported, and a failure of the handler shows in {@link #lag}.
+     *
+     * @return the work and its failure; empty while all is well
+     * @since 1.4.0
+     */
+    public Optional<String> threadFailure() {
+        return failure.get();
+    }
+
     /** {@return the results of {@link #lag}, for meters that must not wait} The caller starts and closes the sampler. */
     @InternalApi
     public Sampler<Lag> lags() {
@@ -167,25 +189,27 @@ public final class SpaceFollower implements AutoCloseable {
     @Override
     public void close() {
         closing.countDown();
-        try {
-            if (Thread.currentThread() != thread) {
-                thread.join(timeout.toMillis());
-            }
-        } catch (InterruptedException interruption) {
-            Thread.currentThread().interrupt();
+        threads.close();
+        if (Thread.currentThread() != thread) {
+            threads.awaitEnd(timeout.toNanos());
         }
     }
 
+    /* Each step starts afresh from the database. After an error or a shortage, the pool calls this again. */
     private void follow() {
+        thread = Thread.currentThread();
         boolean isFailing = false;
         while (isOpen()) {
             boolean hasWorked = false;
             try {
                 hasWorked = following.work(this::isOpen);
                 isFailing = false;
-            } catch (RuntimeException | Error failure) {
+            } catch (RuntimeException thrown) {
+                if (Shortage.isCauseOf(thrown)) {
+                    throw thrown;
+                }
                 Level level = isFailing || !isOpen() ? Level.DEBUG : Level.WARNING;
-                Listeners.LOG.log(level, "The follower '" + name + "' cannot work now, and keeps trying.", failure);
+                Listeners.LOG.log(level, "The follower '" + name + "' cannot work now, and keeps trying.", thrown);
                 isFailing = true;
             }
             if (!hasWorked) {
@@ -280,7 +304,7 @@ public final class SpaceFollower implements AutoCloseable {
                     new FollowerDatabase(name, schema, awaitWriters, timeout, transactions.apply(timeout));
             SpaceFollower follower =
                     new SpaceFollower(this, new Following(name, prefix, timeout, spaces, database, handler));
-            follower.thread.start();
+            follower.threads.loop("following the spaces", follower::follow);
             return follower;
         }
     }

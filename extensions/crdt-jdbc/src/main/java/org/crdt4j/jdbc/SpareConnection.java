@@ -88,11 +88,7 @@ final class SpareConnection {
 
     /** Runs a query on another thread, and returns whether it has succeeded in time. */
     static boolean answers(Runnable query, Duration time) {
-        Workers thread = Workers.unlimited("crdt4j-follower-trial");
-        CompletableFuture<Void> answer = CompletableFuture.runAsync(query, thread);
-        thread.close();
-        return answer.handle((done, failure) -> failure == null)
-                .completeOnTimeout(false, time.toNanos(), TimeUnit.NANOSECONDS)
-                .join();
+        CompletableFuture<Void> answer = CompletableFuture.runAsync(query, Workers.shared());
+        return Futures.isDoneWithin(answer, time) && !answer.isCompletedExceptionally();
     }
 }
