@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
+import java.util.Optional;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -64,6 +65,17 @@ public final class YServer implements AutoCloseable {
     /** {@return the editors, to count them, send them a message or check their access again} */
     public YEditors editors() {
         return editors;
+    }
+
+    /**
+     * Returns the first failure of a thread after which the server cannot be sure that it works, see {@link YEditors#threadFailure} and
+     * {@link SocketServer#threadFailure}.
+     *
+     * @return the work and its failure; empty while all is well
+     * @since 1.4.0
+     */
+    public Optional<String> threadFailure() {
+        return editors.threadFailure().or(sockets::threadFailure);
     }
 
     /** Disconnects all editors, with a code after which they reconnect, and frees the port. The spaces or the replica stay open. */
