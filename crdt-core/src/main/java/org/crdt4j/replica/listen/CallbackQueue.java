@@ -66,6 +66,9 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     /* guarded by the replica's lock */
     private boolean hasNewCalls;
 
+    /* whether a lack of heap has left calls to the next change or tick */
+    private volatile boolean isInterrupted;
+
     private static final class Link {
 
         Runnable call;
@@ -127,8 +130,31 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     boolean takeNewCalls() {
         boolean had = hasNewCalls;
         hasNewCalls = false;
+        if (isInterrupted) {
+            isInterrupted = false;
+            return true;
+        }
         return had;
     }
+
+    /** Leaves the calls of this thread to the next change or tick, without allocating. It ends the delivery if the argument is true. */
+    final void interrupt(boolean isOwnDelivery) {
+        while (!lock.tryLock()) { // waiting in the lock's queue needs heap
+            Thread.yield();
+        }
+        try {
+            isInterrupted = true;
+            dropOwnTurns();
+            if (isOwnDelivery) {
+                stop();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Called under the lock when this thread will not make the calls of its changes. */
+    void dropOwnTurns() {}
 
     /** Whether the queue is full because the application does not keep up. */
     final boolean isFull() {
@@ -216,18 +242,19 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     /** Makes the next call on the delivering thread. Returns false if there is none; the thread has then stopped delivering. */
     final boolean callNext() {
         calling = Thread.currentThread();
-        while (true) {
-            Runnable next = poll();
-            if (next == null) {
-                return false;
+        try {
+            for (Runnable next = poll(); next != null; next = poll()) {
+                boolean isMerged = next == MERGED;
+                Runnable call = isMerged ? nextMerged() : next;
+                if (call != null && (isMerged ? isDurable.getAsBoolean() : isTakenDurable())) {
+                    make(call);
+                    return true;
+                }
             }
-            boolean isMerged = next == MERGED;
-            next = isMerged ? nextMerged() : next;
-            if (next != null && (isMerged ? isDurable.getAsBoolean() : isTakenDurable())) {
-                make(next);
-                return true;
-            }
+        } catch (OutOfMemoryError shortage) {
+            interrupt(isCalling());
         }
+        return false;
     }
 
     /** The delivery that an executor continues. Only its first run does anything. */
@@ -260,15 +287,20 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
         return true;
     }
 
-    /** Passes the delivery from the current thread to an executor. */
-    final Task hand(Executor executor) {
+    /** Passes the delivery from the current thread to an executor. Returns null if the process lacks the heap or a thread for that. */
+    final @Nullable Task hand(Executor executor) {
         calling = null;
-        Task task = new Task();
+        Task task = null;
         try {
+            task = new Task();
             executor.execute(task);
         } catch (Throwable refusal) { // the next change retries
             /* a task that was started on another thread before the refusal is delivering */
-            if (task.isStarted.compareAndSet(false, true) || isCalling()) {
+            boolean isOwnDelivery = task == null || task.isStarted.compareAndSet(false, true) || isCalling();
+            if (refusal instanceof OutOfMemoryError || task == null) {
+                interrupt(isOwnDelivery);
+                return null;
+            } else if (isOwnDelivery) {
                 lock.lock();
                 try {
                     stop();

@@ -131,18 +131,41 @@ public final class Callbacks {
     /** Returns the queues that got new calls since the previous call. Callers hold the replica's lock. */
     public List<CallbackQueue> withNewCalls() {
         List<CallbackQueue> found = List.of();
-        for (CallbackQueue callbacks : queues) {
-            if (!callbacks.takeNewCalls()) {
-                continue;
+        try {
+            for (CallbackQueue callbacks : queues) {
+                if (!callbacks.takeNewCalls()) {
+                    continue;
+                }
+                if (found.isEmpty()) {
+                    found = callbacks.alone;
+                } else {
+                    found = new ArrayList<>(found);
+                    found.add(callbacks);
+                }
             }
-            if (found.isEmpty()) {
-                found = callbacks.alone;
-            } else {
-                found = new ArrayList<>(found);
-                found.add(callbacks);
-            }
+        } catch (OutOfMemoryError shortage) {
+            interruptAll();
+            return List.of();
         }
         return found;
+    }
+
+    /** Makes the calls of the queues that {@link #withNewCalls} has returned. A lack of heap only delays them: the change is made. */
+    public void deliver(List<CallbackQueue> due, boolean fromPeer) {
+        try {
+            for (int index = 0; index < due.size(); index++) {
+                due.get(index).deliver(fromPeer);
+            }
+        } catch (OutOfMemoryError shortage) {
+            interruptAll();
+        }
+    }
+
+    private void interruptAll() {
+        List<CallbackQueue> all = queues;
+        for (int index = 0; index < all.size(); index++) {
+            all.get(index).interrupt(false);
+        }
     }
 
     private final class ForListeners implements ListenerQueue.Executors {

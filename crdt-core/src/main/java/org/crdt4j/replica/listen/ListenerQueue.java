@@ -137,6 +137,16 @@ final class ListenerQueue extends CallbackQueue {
     }
 
     @Override
+    void dropOwnTurns() {
+        for (int left = turns.size(); left > 0; left--) { // an iterator would need heap
+            Turn turn = turns.removeFirst();
+            if (turn.thread != Thread.currentThread()) {
+                turns.addLast(turn);
+            }
+        }
+    }
+
+    @Override
     boolean takeNewCalls() {
         if (!super.takeNewCalls()) {
             return false;
@@ -168,7 +178,7 @@ final class ListenerQueue extends CallbackQueue {
         }
         if (beginIfDue(fromPeer)) {
             Task task = hand(executor == null ? executor() : executor);
-            if (executors.given() == null && !awaitLeftCalls()) {
+            if (task != null && executors.given() == null && !awaitLeftCalls()) {
                 task.run(); // does nothing unless the common pool has had no free thread all this time
             }
         }
