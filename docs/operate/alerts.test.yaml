@@ -45,6 +45,25 @@ tests:
               summary: The storage of eu has failed, and the replica refuses changes.
               description: Free some space or repair the disk, and open the replica again.
 
+  - name: A failed thread is reported until the node is started again.
+    interval: 1m
+    input_series:
+      - series: 'crdt4j_replica_objects{replica="eu"}'
+        values: 5x180
+      - series: 'crdt4j_node_thread_failed_nodes{replica="eu"}'
+        values: 0x4 1x59 0x4
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 64m
+        exp_samples:
+          - { labels: '{alertname="Crdt4jThreadFailed"}', value: 1 }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples: []
+
   - name: One divergence or late change is reported for an hour.
     interval: 1m
     input_series:

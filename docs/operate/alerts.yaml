@@ -19,6 +19,14 @@ groups:
           summary: The storage of {{ $labels.replica }} has failed, and the replica refuses changes.
           description: Free some space or repair the disk, and open the replica again.
 
+      - alert: Crdt4jThreadFailed
+        expr: crdt4j_node_thread_failed_nodes > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: An error has interrupted the node {{ $labels.replica }}, which goes on but may not work fully.
+          description: Its log has the error. Restart the process with an orderly stop, one node at a time.
+
       # The part after "or" covers a counter that was above 0 at its first scrape, which "increase" does not see.
       - alert: Crdt4jDivergence
         expr: >-

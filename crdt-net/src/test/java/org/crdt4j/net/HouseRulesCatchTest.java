@@ -72,18 +72,17 @@ final class HouseRulesCatchTest {
                 "new java.util.concurrent.ForkJoinPool()",
                 "new java.util.Timer()"
             })
-    void threadBornOutsideOfNode_isCaught(String statement) {
-        assertCaught(HouseRulesTest.onlyNodeAndDiskCreateThreads, classDoing("transport", statement));
+    void threadOrPoolOfAnotherClass_isCaught(String statement) {
+        assertCaught(HouseRulesTest.oneWayToCreateThreads, classDoing("node", statement));
     }
 
     @Test
-    void threadInNodeOrFromAFactory_isFine() {
-        assertEquals(
-                List.of(),
-                violations(HouseRulesTest.onlyNodeAndDiskCreateThreads, classDoing("node", "new Thread(() -> {})")));
-        String source = "package org.crdt4j.net.transport; class Reader {"
+    void threadOfAFactory_isStartedOnlyByTheSupervisor() {
+        String body = "; class Reader {"
                 + " void start(java.util.concurrent.ThreadFactory threads) { threads.newThread(() -> {}).start(); } }";
-        assertEquals(List.of(), violations(HouseRulesTest.onlyNodeAndDiskCreateThreads, source));
+        assertEquals(
+                List.of(), violations(HouseRulesTest.oneWayToStartThreads, "package org.crdt4j.net.threads" + body));
+        assertCaught(HouseRulesTest.oneWayToStartThreads, "package org.crdt4j.net.node" + body);
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.Impurity;
+import org.crdt4j.house.ThreadRules;
 
 /** The architecture rules of the network module; {@link HouseRulesCatchTest} shows that each can fail. */
 @AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
@@ -41,6 +42,7 @@ final class HouseRulesTest {
                             "message",
                             "reason",
                             "storage",
+                            "threads",
                             "transport")),
             Map.entry("metrics", Set.of("member", "node", "reason")),
             Map.entry("antientropy", Set.of("message")),
@@ -53,7 +55,8 @@ final class HouseRulesTest {
             Map.entry("internal", Set.of()),
             Map.entry("member", Set.of()),
             Map.entry("reason", Set.of()),
-            Map.entry("storage", Set.of()));
+            Map.entry("threads", Set.of()),
+            Map.entry("storage", Set.of("threads")));
 
     private static final String[] PROTOCOLS = {
         ROOT + ".antientropy..",
@@ -111,15 +114,16 @@ final class HouseRulesTest {
             .should()
             .accessTargetWhere(Impurity.clockRead());
 
-    /** A transport runs on threads, but the node passes it their factory. */
     @ArchTest
-    static final ArchRule onlyNodeAndDiskCreateThreads = noClasses()
+    static final ArchRule oneWayToCreateThreads = ThreadRules.threadsStartOnlyIn("Threads");
+
+    /** A thread of a factory would run without the supervisor, and so would not survive a shortage. */
+    @ArchTest
+    static final ArchRule oneWayToStartThreads = noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + ".node..")
-            .and()
-            .doNotHaveSimpleName("DiskThread")
+            .resideOutsideOfPackage(ROOT + ".threads..")
             .should()
-            .accessTargetWhere(Impurity.threadCreation());
+            .callMethod(Thread.class, "start");
 
     @ArchTest
     static final ArchRule nobodyKnowsNetty = noClasses().should().dependOnClassesThat(Impurity.netty());

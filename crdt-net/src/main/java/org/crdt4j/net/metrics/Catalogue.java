@@ -201,6 +201,14 @@ final class Catalogue {
                         Map.of()),
                 () -> node.replica().unreadable().size());
         metrics.add(
+                new Meter(
+                        "crdt4j.node.thread.failed",
+                        GAUGE,
+                        "nodes",
+                        "1 if an error has interrupted the node, so that it may not work fully until it is started again",
+                        Map.of()),
+                () -> node.threadFailure().isPresent() ? 1 : 0);
+        metrics.add(
                 new Meter("crdt4j.node.peers", GAUGE, "links", "peers with a link", Map.of()),
                 () -> node.peers().size());
         metrics.add(

@@ -186,7 +186,7 @@ final class Completeness {
         }
         BlockingQueue<Integer> outcome = new ArrayBlockingQueue<>(1);
         PeerWaits.Request request = new PeerWaits.Request(
-                true, members.size(), peer -> members.contains(peer.id()), Long.MAX_VALUE, outcome::add);
+                true, members.size(), peer -> members.contains(peer.id()), Long.MAX_VALUE, outcome::offer);
         long question = driver.stepFor((engine, now) -> engine.receipts().await(request, now));
         try {
             do {

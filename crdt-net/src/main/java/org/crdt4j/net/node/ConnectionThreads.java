@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Assembler;
@@ -49,6 +50,11 @@ final class ConnectionThreads {
     /* Why the replica would misread the peer's values. All its data is then refused, also what it forwards; it stays a member. */
     private @Nullable CrdtException conflict;
 
+    /* Whether the reader or the writer has ended. An error may have kept it from ending the link. */
+    private volatile boolean lacksThread;
+
+    private volatile boolean hasReader;
+
     ConnectionThreads(Driver driver, Transport.Connection connection, Link link) {
         this.driver = driver;
         this.connection = connection;
@@ -61,6 +67,7 @@ final class ConnectionThreads {
 
     /** Authenticates the peer, starts the writer, and reads until the connection ends. */
     void read() {
+        hasReader = true;
         try {
             Credentials credentials = connection.authenticate(driver.introduction());
             driver.step((engine, now) -> engine.authenticated(link, credentials));
@@ -77,6 +84,7 @@ final class ConnectionThreads {
                 refuse(RejectReason.INTERNAL);
             }
         } finally {
+            lacksThread = true;
             assembler.release();
             noteMissingAnswer();
             end();
@@ -118,7 +126,12 @@ final class ConnectionThreads {
         while (count >= 0) {
             driver.counters().bytesIn.add(count);
             if (!link.isEnding()) {
-                decode(decoder, buffer, count);
+                link.isReaderBusy = true;
+                try {
+                    decode(decoder, buffer, count);
+                } finally {
+                    link.isReaderBusy = false;
+                }
             }
             count = connection.read(buffer);
         }
@@ -307,6 +320,9 @@ final class ConnectionThreads {
         } catch (CrdtException e) {
             RejectReason reason =
                     e instanceof LimitExceededException ? RejectReason.LIMIT_EXCEEDED : RejectReason.REFUSED_DATA;
+            if (e instanceof DuplicateReplicaException) {
+                driver.step((engine, now) -> engine.receipts().refusedForReusedId(link));
+            }
             driver.log().refusedData(link, null, e);
             refuseData(first, reason, e);
             return 1;
@@ -326,14 +342,19 @@ final class ConnectionThreads {
 
     /** Writes what the engine has for this link until the engine ends the writing or the connection ends. */
     private void write() {
+        boolean isDone = false;
         try {
             writer.run();
+            isDone = true;
         } catch (IOException e) {
             driver.log().broken(link, e);
-            close();
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            driver.log().defect("writing " + link, e);
-            close();
+            driver.isDefect("writing " + link, e);
+        } finally {
+            if (!isDone) {
+                lacksThread = true;
+                close();
+            }
         }
     }
 
@@ -342,6 +363,24 @@ final class ConnectionThreads {
     /** Notifies the writer that there may be something to write. */
     void wake() {
         writer.wake();
+    }
+
+    /** Ends the link if it lacks a thread, and otherwise makes up for a call of {@link #wake} that an error may have prevented. */
+    void recover() {
+        if (lacksThread || link.phase == Link.Phase.ENDED) {
+            end();
+        } else {
+            wake();
+        }
+    }
+
+    /** Closes the connection for the engine. The reader then ends the link, unless an error has kept it from starting. */
+    void hangUp() {
+        if (hasReader) {
+            close();
+        } else {
+            end();
+        }
     }
 
     /** Closes the connection and reports that it is closed. */

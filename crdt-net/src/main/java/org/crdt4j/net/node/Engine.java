@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.crdt4j.net.dissemination.Outbox;
 import org.crdt4j.net.membership.AcceptRate;
@@ -531,6 +532,23 @@ final class Engine {
         } else if (link.phase == Link.Phase.GREETING && link.seed != null) {
             peers.dialFailed(link.seed, DialFailure.OTHER, now);
         }
+    }
+
+    /**
+     * Makes the bookkeeping match the threads again after an error: removes the links without a connection, and lets each address be dialed
+     * again that has neither a dial in progress nor a link.
+     */
+    void recover(Predicate<Link> hasConnection, Predicate<PeerAddress> isDialing, long now) {
+        for (Link link : List.copyOf(links)) {
+            if (!hasConnection.test(link)) {
+                closed(link, now);
+            }
+        }
+        peers.recover(seed -> isDialing.test(seed) || isGreeting(seed), now);
+    }
+
+    private boolean isGreeting(PeerAddress seed) {
+        return links.stream().anyMatch(link -> link.phase == Link.Phase.GREETING && seed.equals(link.seed));
     }
 
     // --- time

@@ -122,6 +122,9 @@ final class Link {
     /** Since when the writer has been waiting for the peer to accept bytes; {@link Long#MAX_VALUE} if it is not waiting. */
     volatile long writingSince = Long.MAX_VALUE;
 
+    /** Whether the reader is processing what it has read, for which it may wait for the replica. It reads no answers meanwhile. */
+    volatile boolean isReaderBusy;
+
     Link(
             boolean dialed,
             PeerAddress remote,

@@ -43,6 +43,12 @@ final class LinkReceipts {
     /** Whether it is known how the peer has to be asked. */
     boolean isReady;
 
+    /**
+     * The latest question whose answer proves nothing, since two changes may have had the same number. It is {@link Long#MAX_VALUE} while the
+     * replica refuses the data of the peer for a reused replica ID.
+     */
+    long distrusted;
+
     /** Null if the peer reads receipts. */
     @Nullable
     DigestReceipts older;
@@ -78,6 +84,11 @@ final class LinkReceipts {
     /** Whether the peer has said that it is stopping. */
     boolean isLeaving() {
         return distance > 0;
+    }
+
+    /** Returns the number of an answered question, or 0 if that answer confirms no write. */
+    long trusted(long answered) {
+        return answered > distrusted ? answered : 0;
     }
 
     void add(Offer offer) {

@@ -6,20 +6,26 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import org.crdt4j.net.threads.TaskQueue;
+import org.crdt4j.net.threads.Threads;
 
 /**
  * Makes the futures of calls that wait for peers. They complete in a pool of their own, since the stages that depend on them are code of
  * the application: it must not hold up a connection, and it may wait for another such future. Thread-safe.
  */
 final class PeerFutures {
+    private static final long IDLE_MILLIS = 10_000;
+
     private final Driver driver;
-    private final Completions completions;
-    private volatile boolean isClosed;
+    private final TaskQueue completions;
 
     PeerFutures(Driver driver) {
         this.driver = driver;
-        completions = new Completions(
-                Threads.platform("crdt4j-" + driver.participant().name() + "-futures-"));
+        completions = driver.supervisor()
+                .parallelQueue(
+                        "completing futures",
+                        Threads.platform("crdt4j-" + driver.participant().name() + "-futures-"),
+                        IDLE_MILLIS);
     }
 
     static void check(int peers, Duration timeout) {
@@ -66,17 +72,15 @@ final class PeerFutures {
         return new TooFewPeersException(message, peers, reached);
     }
 
+    /* A future does not wait for a thread, since all threads of the process may be waiting for such futures. */
     private void execute(Runnable completion) {
-        if (!isClosed) {
-            completions.execute(completion);
-        } else { // the node has stopped, so this is the thread of the caller
+        if (!completions.offerIfThreadComes(completion)) {
             completion.run();
         }
     }
 
     /** Lets the threads end when they have completed the last futures. */
     void close() {
-        isClosed = true;
         completions.close();
     }
 }

@@ -107,8 +107,9 @@ final class PeerWaits {
         }
     }
 
+    /* In this order, a lack of heap can end a wait twice, but cannot lose it. */
     private void end(Wait wait) {
-        remove(wait.question());
         outputs.add(new Action.EndWait(wait.request().outcome(), wait.reached().size()));
+        remove(wait.question());
     }
 }

@@ -4,6 +4,7 @@ package org.crdt4j.net.node;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.antientropy.AntiEntropy;
@@ -225,6 +226,21 @@ final class Peers {
         ReplicaId missed = seeds.failed(seed, now);
         if (missed != null) {
             members.unreachable(missed, now);
+        }
+        outputs.deadlineMoved();
+    }
+
+    /** Ends the dials that are no longer in progress as failures, and dials again where a link is gone. */
+    void recover(Predicate<PeerAddress> isInProgress, long now) {
+        for (PeerAddress seed : seeds.dialing()) {
+            if (!isInProgress.test(seed)) {
+                dialFailed(seed, DialFailure.OTHER, now);
+            }
+        }
+        for (ReplicaId peer : seeds.linkedPeers()) {
+            if (roster.link(peer) == null) {
+                seeds.unlinked(peer, now);
+            }
         }
         outputs.deadlineMoved();
     }

@@ -234,10 +234,16 @@ final class Receipts {
         }
     }
 
+    /** Stops counting a peer until the replica accepts its version again, as it does when it has repaired a restore. */
+    void refusedForReusedId(Link link) {
+        link.receipts.distrusted = Long.MAX_VALUE;
+        writes.withdraw(link.peerId());
+    }
+
     private void answered(Link link, long heard, long held, long kept) {
         LinkReceipts.Steps ours = link.receipts.ours;
         if (!link.receipts.isLeaving()) {
-            writes.reached(link.peerId(), ours.kept, kept);
+            writes.reached(link.peerId(), link.receipts.trusted(ours.kept), link.receipts.trusted(kept));
         }
         link.hasCaughtUp |= held >= link.receipts.firstWithData;
         ours.heard = Math.max(ours.heard, heard);
@@ -259,6 +265,7 @@ final class Receipts {
         if (reaction.seen().isEmpty()) {
             return;
         }
+        state.distrusted = Math.min(state.distrusted, question); // a call that still waits repeats its question
         VersionVector version = reaction.seen().get().sender();
         state.version = version.join(state.version);
         DigestReceipts older = state.older;
@@ -337,8 +344,9 @@ final class Receipts {
             return;
         }
         boolean isUnread = reads.hasAny(state.fetched, state.watched);
-        boolean isUnwritten =
-                distance > 0 ? state.ours.held < state.watched : writes.hasAny(state.ours.held, state.watched);
+        boolean isUnwritten = distance > 0
+                ? state.ours.held < state.watched
+                : writes.hasAny(state.trusted(state.ours.held), state.watched);
         boolean isLate = isUnread || isUnwritten;
         if (isLate && state.ours.heard >= state.watched && !link.outbox.hasPushes() && !link.outbox.isAnswering()) {
             link.outbox.digest();

@@ -98,8 +98,17 @@ final class Directory {
     /** Refuses an update if the snapshot was deleted, without which the journal is useless; checks only periodically if updates are not forced. */
     void checkSnapshot(long generation, Durability durability) throws IOException {
         boolean isDue = durability == Durability.POWER_LOSS || updates.incrementAndGet() % UPDATES_PER_CHECK == 0;
-        if (isDue && Files.notExists(snapshot(generation))) {
+        if (isDue && isKnownToBeDeleted(generation)) {
             throw Failures.deleted(snapshot(generation));
+        }
+    }
+
+    /* Each tick of a node makes this check, so an error here would stop a replica that changes nothing. The next update checks again. */
+    private boolean isKnownToBeDeleted(long generation) {
+        try {
+            return Files.notExists(snapshot(generation));
+        } catch (OutOfMemoryError shortage) {
+            return false;
         }
     }
 

@@ -97,9 +97,11 @@ final class SnapshotFile implements Closeable {
         }
     }
 
+    /* A part leaves the queue only when it is written, so a lack of heap loses none. */
     private void drain() throws IOException {
-        for (byte[] part = pending.poll(); part != null; part = pending.poll()) {
+        for (byte[] part = pending.peek(); part != null; part = pending.peek()) {
             opened.write(ByteBuffer.wrap(part), written);
+            pending.remove();
             checksum.update(part, 0, part.length);
             written += part.length;
             pendingBytes.addAndGet(-part.length);

@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadFactory;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.net.reason.RejectReason;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import org.crdt4j.net.reason.RejectReason;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.TcpTransport;
 import org.crdt4j.net.transport.Transport;
 import org.junit.jupiter.api.Tag;

@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.Transport;

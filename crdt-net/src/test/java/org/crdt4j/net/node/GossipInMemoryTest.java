@@ -3,6 +3,7 @@ package org.crdt4j.net.node;
 
 import java.util.Random;
 import java.util.concurrent.ThreadFactory;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 

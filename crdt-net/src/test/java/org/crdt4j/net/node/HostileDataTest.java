@@ -30,6 +30,7 @@ import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;

@@ -22,6 +22,7 @@ import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.PushPacker;
 import org.crdt4j.net.message.PushUnpacker;
 import org.crdt4j.net.reason.RejectReason;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;

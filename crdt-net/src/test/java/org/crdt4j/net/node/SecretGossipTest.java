@@ -17,6 +17,7 @@ import javax.net.ssl.SSLContext;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.reason.RejectReason;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.KeyRing;
 import org.crdt4j.net.transport.PeerAddress;

@@ -16,6 +16,7 @@ import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.StatusFormat;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.TcpTransport;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.PeerAddress;
 
 /** A TCP proxy on loopback that chooses a target for each connection. Each client gets a port, since all have the same source address. */

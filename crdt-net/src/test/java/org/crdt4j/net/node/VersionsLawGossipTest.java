@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Random;
 import java.util.concurrent.ThreadFactory;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;

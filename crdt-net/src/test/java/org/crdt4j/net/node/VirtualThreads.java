@@ -2,6 +2,7 @@
 package org.crdt4j.net.node;
 
 import java.util.concurrent.ThreadFactory;
+import org.crdt4j.net.threads.Threads;
 
 /** An application may give a node virtual threads, so some tests do. */
 final class VirtualThreads {

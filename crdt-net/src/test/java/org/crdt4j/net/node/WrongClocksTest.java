@@ -22,6 +22,7 @@ import org.crdt4j.events.Feed;
 import org.crdt4j.events.Lateness;
 import org.crdt4j.events.LatestValues;
 import org.crdt4j.events.Stock;
+import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.register.MultiValueRegister;

@@ -129,7 +129,9 @@ final class HeldFilesTest {
         IOException denied = new AccessDeniedException("journal-2");
         assertEquals("check the permissions", Failures.remedy(denied));
         assertEquals("check the permissions", Failures.remedy(Failures.ofWriting(home, 1, denied)));
-        assertEquals("check the disk", Failures.remedy(new IOException("Input/output error")));
+        assertEquals(
+                "check the disk, and whether the process has run out of file handles",
+                Failures.remedy(new IOException("Input/output error")));
     }
 
     @Test
