@@ -2,6 +2,7 @@
 package org.crdt4j.net.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,12 +19,16 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Storage;
+import org.crdt4j.testing.Await;
 import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +117,53 @@ final class ConfirmTest {
         return assertInstanceOf(
                 TooFewPeersException.class,
                 assertThrows(CompletionException.class, future::join).getCause());
+    }
+
+    @Test
+    void peerThatIsRefusedForAReusedId_confirmsNothing() {
+        ReplicaId fixed = ReplicaId.of(7);
+        GossipNode peer = start("peer", new InMemoryStorage());
+        GossipNode earlier = start(LiveNodes.patient(
+                Replica.builder("shop").id(fixed).storage(new InMemoryStorage()).open()));
+        earlier.confirm(1, LONG, () -> IntStream.range(0, 20).forEach(old -> order(earlier, "old " + old)))
+                .join();
+        earlier.close();
+        nodes.remove(earlier);
+
+        Replica onEmptyDisk =
+                Replica.builder("shop").id(fixed).storage(new InMemoryStorage()).open();
+        onEmptyDisk.set("orders").add("early");
+        GossipNode later = start(LiveNodes.patient(onEmptyDisk).timers(LiveNodes.PATIENT.withClose(SHORT)));
+        Await.until("the refusal", () -> later.stats().rejects(RejectReason.REFUSED_DATA) > 0);
+
+        failureOf(later.confirm(1, SHORT.multipliedBy(3), () -> order(later, "new")));
+        assertFalse(orders(peer).contains("new"));
+    }
+
+    /* The clock stands still until the reader waits, so a slow machine cannot cause a suspicion before that. */
+    @Test
+    void nodeThatWaitsForItsDisk_suspectsNoPeer() {
+        SlowDisk disk = new SlowDisk();
+        AtomicLong time = new AtomicLong();
+        AtomicLong pace = new AtomicLong();
+        Duration probe = Duration.ofMillis(2);
+        GossipNode stalled =
+                start(LiveNodes.patient(Replica.builder("stalled").storage(disk).open())
+                        .timers(LiveNodes.PATIENT.withProbe(probe, Duration.ofHours(1)))
+                        .nanoTime(() -> time.addAndGet(pace.get())));
+        GossipNode healthy = start(LiveNodes.patient(Replica.builder("healthy").open())
+                .timers(LiveNodes.PATIENT.withProbe(Duration.ofHours(1), Duration.ofHours(2))));
+        healthy.confirm(1, LONG, () -> order(healthy, "first")).join();
+        disk.released = new CompletableFuture<>();
+        try {
+            order(healthy, "second");
+            Await.until("the merge", () -> orders(stalled).contains("second"));
+            pace.set(probe.toNanos() / 20);
+            Await.until("a hundred probe intervals", () -> time.get() > 100 * probe.toNanos());
+            assertEquals(0, stalled.stats().membership().suspicions());
+        } finally {
+            disk.released.complete(true);
+        }
     }
 
     /* Gives a replica a change that no node pushes. If asked, the change before it is lost. */
