@@ -4,19 +4,27 @@ package org.crdt4j.android;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
+import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.spaces.threads.Workers;
+import org.jspecify.annotations.Nullable;
 
 /** Completes the futures of the application. */
 final class Futures {
 
     /** Each task has a thread, so code of the application that blocks delays no other. */
-    static final Executor THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "crdt4j-android");
-        thread.setDaemon(true);
-        return thread;
-    });
+    static final Executor THREADS = task -> pool().execute(task);
+
+    private static @Nullable Workers pool;
 
     private Futures() {}
+
+    /* It is not created by the initialiser, since a class whose initialiser has lacked a thread stays unusable. */
+    private static synchronized Workers pool() {
+        if (pool == null) {
+            pool = Workers.unlimited("crdt4j-android", new ThreadFailure("AppSpaces", "Restart the app"));
+        }
+        return pool;
+    }
 
     /** Returns a future with the same outcome, which its holder may cancel without an effect on others. */
     static <T> CompletableFuture<T> copyOf(CompletableFuture<T> source) {

@@ -10,6 +10,8 @@ import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.HandshakeRefusedException;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.threads.Retry;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** The receiving side of a WebSocket of OkHttp. Its reading and its writing thread call it, so the monitor orders the calls of the session. */
@@ -22,6 +24,10 @@ final class Incoming extends WebSocketListener {
     private final ClientNetwork timer;
     private volatile @Nullable Outgoing outgoing;
     private boolean isOver;
+
+    /* whether a message was lost, so that no later one may pass */
+    private boolean isBroken;
+    private final Retry breakOff = new Retry(this::breakOff);
 
     Incoming(SocketSession session, ClientNetwork timer) {
         this.session = session;
@@ -39,13 +45,19 @@ final class Incoming extends WebSocketListener {
 
     @Override
     public synchronized void onMessage(WebSocket socket, ByteString message) {
-        if (isOver) {
+        if (isOver || isBroken) {
             return;
         } else if (message.size() > session.maxMessageBytes()) { // OkHttp cannot refuse it before it has all of it
             socket.cancel();
             end();
         } else {
-            session.receive(message.toByteArray());
+            try {
+                session.receive(message.toByteArray());
+            } catch (Error failure) { // it would end the reading thread of OkHttp, and so the app
+                Shortage.rethrowOthers(failure);
+                isBroken = true;
+                breakOff.run();
+            }
         }
     }
 
@@ -65,11 +77,19 @@ final class Incoming extends WebSocketListener {
         }
     }
 
+    private void breakOff() {
+        Outgoing connection = outgoing;
+        if (connection != null) {
+            connection.cancel.run();
+            end();
+        }
+    }
+
     private synchronized void end() {
         Outgoing connection = outgoing;
         if (!isOver && connection != null) {
-            isOver = true;
             connection.abandon();
+            isOver = true;
             session.closed();
         }
     }

@@ -2,12 +2,13 @@
 package org.crdt4j.android;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.LinkedList;
 import java.util.Queue;
 import okhttp3.WebSocket;
 import okio.ByteString;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.SocketConnection;
+import org.crdt4j.spaces.threads.Retry;
 
 /**
  * The sending side of a WebSocket of OkHttp. OkHttp closes a socket whose queue overflows, which the uploads of a few large spaces would cause at
@@ -26,8 +27,13 @@ final class Outgoing implements SocketConnection {
     private final WebSocket socket;
     private final ClientNetwork timer;
 
+    /** Ends the connection at once. This needs no heap. */
+    final Runnable cancel;
+
     /* The monitor guards these. */
-    private final Queue<byte[]> waiting = new ArrayDeque<>();
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque that lacks the heap to grow loses its elements
+    private final Queue<byte[]> waiting = new LinkedList<>();
+
     private long waitingBytes;
     private boolean isPausing;
     private boolean isClosing;
@@ -35,6 +41,7 @@ final class Outgoing implements SocketConnection {
     Outgoing(WebSocket socket, ClientNetwork timer) {
         this.socket = socket;
         this.timer = timer;
+        cancel = new Retry(socket::cancel);
     }
 
     @Override
@@ -48,17 +55,30 @@ final class Outgoing implements SocketConnection {
 
     private void handOver() {
         while (!waiting.isEmpty() && hasRoomFor(waiting.element())) {
-            byte[] message = waiting.remove();
-            waitingBytes -= message.length;
-            if (!socket.send(ByteString.of(message))) {
+            if (send(ByteString.of(waiting.element()))) {
+                waitingBytes -= waiting.remove().length;
+            } else {
                 abandon();
             }
         }
         if (waiting.isEmpty() && isClosing) {
             socket.close(NORMAL, null);
         } else if (!waiting.isEmpty() && !isPausing) {
-            isPausing = true;
             timer.schedule(PAUSE, this::resume);
+            isPausing = true;
+        }
+    }
+
+    /* After an Error it is unknown what OkHttp has queued, so no later message may follow. */
+    private boolean send(ByteString message) {
+        try {
+            return socket.send(message);
+        } catch (Error failure) {
+            isClosing = true;
+            waiting.clear();
+            waitingBytes = 0;
+            cancel.run();
+            throw failure;
         }
     }
 

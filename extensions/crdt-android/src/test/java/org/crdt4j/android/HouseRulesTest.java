@@ -10,6 +10,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import org.crdt4j.house.CommonRules;
+import org.crdt4j.house.ThreadRules;
 
 /** The rules of this module. The tests of its store need Android's SQLite, and are in {@code checks/android}. */
 @AnalyzeClasses(packages = "org.crdt4j.android", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -24,6 +25,9 @@ final class HouseRulesTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("android..");
+
+    @ArchTest
+    static final ArchRule oneWayToStartThreads = ThreadRules.threadsStartOnlyIn();
 
     @ArchTest
     static final ArchTests common = ArchTests.in(CommonRules.class);

@@ -44,7 +44,6 @@ final class EditQueues {
         }
         Edits edits = bySpace.computeIfAbsent(space, name -> new Edits());
         CompletableFuture<Void> made = new CompletableFuture<>();
-        edits.last = made;
         edits.queue.execute(() -> {
             try {
                 edit.run();
@@ -58,6 +57,7 @@ final class EditQueues {
                 made.complete(null);
             }
         });
+        edits.last = made; // only now, since the queue may lack the heap to take the edit
     }
 
     /** Returns whether the calling thread is making an edit of a space. */

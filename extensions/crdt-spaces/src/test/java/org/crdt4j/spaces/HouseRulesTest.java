@@ -22,6 +22,7 @@ import java.util.Map;
 import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.CoreAccess;
 import org.crdt4j.house.Impurity;
+import org.crdt4j.house.ThreadRules;
 
 /** The rules of this module. Those that the modules share are shown to catch something in {@code crdt-core}. */
 @AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
@@ -32,27 +33,27 @@ final class HouseRulesTest {
     /** The packages by rank. Each may use those of a lower rank. The API package, whose key is empty, wires them. */
     private static final Map<String, Integer> RANKS = Map.ofEntries(
             Map.entry("threads", 0),
-            Map.entry("memory", 0),
+            Map.entry("memory", 1),
             Map.entry("presence", 0),
-            Map.entry("store", 1),
-            Map.entry("socket", 1),
-            Map.entry("cache", 1),
-            Map.entry("runtime", 2),
-            Map.entry("servlet", 2),
-            Map.entry("sync", 2),
-            Map.entry("lease", 2),
-            Map.entry("log", 2),
-            Map.entry("protocol", 3),
-            Map.entry("history", 3),
-            Map.entry("loaded", 3),
-            Map.entry("snapshot", 4),
-            Map.entry("rights", 4),
-            Map.entry("expiry", 4),
-            Map.entry("initial", 4),
-            Map.entry("host", 5),
-            Map.entry("client", 6),
-            Map.entry("server", 6),
-            Map.entry("", 7));
+            Map.entry("store", 2),
+            Map.entry("socket", 2),
+            Map.entry("cache", 2),
+            Map.entry("runtime", 3),
+            Map.entry("servlet", 3),
+            Map.entry("sync", 3),
+            Map.entry("lease", 3),
+            Map.entry("log", 3),
+            Map.entry("protocol", 4),
+            Map.entry("history", 4),
+            Map.entry("loaded", 4),
+            Map.entry("snapshot", 5),
+            Map.entry("rights", 5),
+            Map.entry("expiry", 5),
+            Map.entry("initial", 5),
+            Map.entry("host", 6),
+            Map.entry("client", 7),
+            Map.entry("server", 7),
+            Map.entry("", 8));
 
     /** The one exception to the ranks: every package may name these values of the API, which name nothing else of the module. */
     private static final DescribedPredicate<JavaClass> SHARED = DescribedPredicate.describe(
@@ -109,16 +110,12 @@ final class HouseRulesTest {
             .resideInAnyPackage(ROOT, ROOT + ".cache", "org.crdt4j.replica..");
 
     @ArchTest
-    static final ArchRule fewClassesCreateThreads = noClasses()
-            .that()
-            .haveNameNotMatching(".*\\.(Threads|Workers|Links)(\\$.*)?")
-            .should()
-            .accessTargetWhere(Impurity.threadCreation());
+    static final ArchRule oneWayToStartThreads = ThreadRules.threadsStartOnlyIn("Workers", "Timer");
 
     @ArchTest
     static final ArchRule onlyTheNetworkOfAClientHasSockets = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.(Client|Jdk)Network(\\$.*)?")
+            .haveNameNotMatching(".*\\.(ClientNetwork|JdkNetwork|SharedHttpClient)(\\$.*)?")
             .should()
             .dependOnClassesThat(Impurity.networking());
 

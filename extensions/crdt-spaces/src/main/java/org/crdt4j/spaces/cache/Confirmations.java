@@ -4,6 +4,7 @@ package org.crdt4j.spaces.cache;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.Waiters;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +13,16 @@ public final class Confirmations {
 
     private final Executor callbacks;
     private final Waiters<Long, @Nullable Void> waiting = new Waiters<>();
+    private final Retry endWaits = new Retry(this::endWaits);
 
     @GuardedBy("this")
     private long confirmed;
 
     @GuardedBy("this")
     private @Nullable RuntimeException failure;
+
+    @GuardedBy("this")
+    private long failedAfter;
 
     /**
      * Creates an instance.
@@ -50,24 +55,36 @@ public final class Confirmations {
         return future;
     }
 
-    /** Records that the log has the changes up to a number. */
+    /** Records that the log has the changes up to a number. Its futures complete also if there is no heap now. */
     public void confirm(long number) {
         synchronized (this) {
             confirmed = Math.max(confirmed, number);
         }
-        waiting.complete(awaited -> awaited <= number, null, callbacks);
+        endWaits.run();
     }
 
     /** Fails the futures of all changes that are not confirmed, now and later. Only the first reason counts. */
     public void fail(RuntimeException reason) {
-        long last;
         synchronized (this) {
             if (failure != null) {
                 return;
             }
             failure = reason;
-            last = confirmed;
+            failedAfter = confirmed;
         }
-        waiting.fail(awaited -> awaited > last, awaited -> reason, callbacks);
+        endWaits.run();
+    }
+
+    private void endWaits() {
+        long last;
+        RuntimeException reason;
+        synchronized (this) {
+            reason = failure;
+            last = reason == null ? confirmed : failedAfter;
+        }
+        waiting.complete(awaited -> awaited <= last, null, callbacks);
+        if (reason != null) {
+            waiting.fail(awaited -> awaited > last, awaited -> reason, callbacks);
+        }
     }
 }

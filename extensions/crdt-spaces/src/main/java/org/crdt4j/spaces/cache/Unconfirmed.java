@@ -18,6 +18,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,7 @@ public final class Unconfirmed {
     /* whether an event was too large for a message, so that only a fold can store it */
     private volatile boolean needsFold;
     private volatile boolean isClosed;
+    private volatile boolean isInterrupted;
     private volatile boolean keepsEvents;
     private volatile Consumer<LocalEvent> made = event -> {};
     private volatile Runnable beforeWriter = () -> {};
@@ -94,7 +96,7 @@ public final class Unconfirmed {
     private volatile long foldBytes = FOLD_BYTES;
 
     @GuardedBy("this")
-    private final ArrayList<Numbered> changes = new ArrayList<>(0);
+    private ArrayList<Numbered> changes = new ArrayList<>(0);
 
     @GuardedBy("this")
     private long lastNumber;
@@ -175,6 +177,8 @@ public final class Unconfirmed {
     private void take(LocalEvent event) {
         if (isClosed) {
             return;
+        } else if (isInterrupted) {
+            throw interruption(); // the update stays incomplete, which stops the replica
         }
         List<byte[]> messages = event.isWhole() ? List.of(event.message()) : List.of();
         heldBack.add(new Change(event.origin(), event.last(), new Run(nextAuthor, messages)));
@@ -200,28 +204,62 @@ public final class Unconfirmed {
      */
     public long receive(@Nullable String author, Consumer<List<byte[]>> apply) {
         return ReplicaHost.of(replica).atomically(() -> {
+            if (isInterrupted) {
+                throw interruption();
+            }
             List<byte[]> messages = new ArrayList<>();
+            Change change = new Change(null, 0, new Run(author, messages));
             int index = heldBack.size();
+            heldBack.add(change);
             isReceiving = true;
             try {
                 apply.accept(messages);
-                return Replay.size(messages);
+            } catch (Throwable failure) {
+                interruptIfShortage(failure);
+                throw failure;
             } finally {
                 isReceiving = false;
-                if (!messages.isEmpty()) {
-                    heldBack.add(index, new Change(null, 0, new Run(author, messages)));
+                if (messages.isEmpty()) {
+                    heldBack.remove(index);
                 }
             }
+            return Replay.size(messages);
         });
+    }
+
+    /**
+     * Takes what has ended a change of the replica, under its lock. After a shortage, the replica may have what the log will lack, or lack what the
+     * log will have. So that change is dropped, and the replica counts as {@linkplain #hasStopped stopped}.
+     */
+    public void interruptIfShortage(Throwable failure) {
+        if (Shortage.isCauseOf(failure)) {
+            isInterrupted = true;
+        }
+    }
+
+    /** Whether a change could not be completed. All later ones then fail, and the earlier ones are still stored. */
+    public boolean hasStopped() {
+        return isInterrupted || replica.storageFailure().isPresent();
+    }
+
+    private static IllegalStateException interruption() {
+        return new IllegalStateException(
+                "a lack of heap has interrupted a change of this space, so it is being loaded again: repeat the call");
     }
 
     /* If a fold fails, the change throws, and the next one tries again. */
     private void changeEnded() {
         nextAuthor = null;
-        if (replica.storageFailure().isPresent()) { // the calls that have made these changes throw
+        if (isReceiving) { // the JVM has dropped the frame of a reception, as it may without heap
+            isInterrupted = true;
+        }
+        if (hasStopped()) { // the calls that have made these changes throw
             heldBack.clear();
             needsFold = false;
             changed.run();
+            if (replica.storageFailure().isEmpty()) {
+                throw interruption();
+            }
             return;
         } else if (needsFold) {
             fold();
@@ -235,26 +273,42 @@ public final class Unconfirmed {
     }
 
     private void passOn() {
-        beforeWriter.run();
-        synchronized (this) {
-            for (Change change : heldBack) {
-                add(change);
-            }
+        try {
+            beforeWriter.run();
+            addHeldBack();
+        } catch (Throwable failure) { // a confirmation would not wait for these changes
+            interruptIfShortage(failure);
+            throw failure;
         }
-        heldBack.clear();
         changed.run();
     }
 
+    /* All that needs heap comes first, so that the writer gets all of these changes or none. */
+    private synchronized void addHeldBack() {
+        Numbered[] numbered = new Numbered[heldBack.size()];
+        for (int index = 0; index < numbered.length; index++) {
+            Change change = heldBack.get(index);
+            numbered[index] = new Numbered(lastNumber + 1 + index, change);
+            if (change.origin != null) {
+                own(change.origin);
+            }
+        }
+        changes.ensureCapacity(changes.size() + numbered.length);
+        for (Numbered each : numbered) {
+            add(each);
+        }
+        heldBack.clear();
+    }
+
     @GuardedBy("this")
-    private void add(Change change) {
-        changes.add(new Numbered(++lastNumber, change));
+    private void add(Numbered numbered) {
+        changes.add(numbered);
+        lastNumber = numbered.number;
+        Change change = numbered.change;
         long size = Replay.size(change.run.messages);
         setSize(bytes + size, foldAt);
-        if (change.origin != null) {
-            own(change.origin);
-            if (change.run.author != null && size > foldBytes / 2) {
-                setSize(bytes, foldAt + size); // a fold would not shorten it, and might lose its author
-            }
+        if (change.origin != null && change.run.author != null && size > foldBytes / 2) {
+            setSize(bytes, foldAt + size); // a fold would not shorten it, and might lose its author
         }
     }
 
@@ -282,21 +336,29 @@ public final class Unconfirmed {
                 setSize(bytes, 2 * bytes);
                 return;
             }
-            for (Change change : heldBack) {
-                add(change);
-            }
             Set<@Nullable String> authors = new HashSet<>();
             Set<String> users = new HashSet<>();
-            for (Numbered each : changes) {
-                if (each.change.origin != null) {
+            ArrayList<Numbered> folded = new ArrayList<>();
+            long number = lastNumber;
+            List<Numbered> all = new ArrayList<>(changes);
+            for (Change change : heldBack) {
+                all.add(new Numbered(++number, change));
+            }
+            for (Numbered each : all) {
+                if (each.change.origin == null) {
+                    folded.add(each);
+                } else {
+                    own(each.change.origin);
                     authors.add(each.change.run.author);
                     users.addAll(each.change.authors);
                 }
             }
-            if (changes.removeIf(each -> each.change.origin != null)) {
+            if (!authors.isEmpty()) {
                 String author = authors.size() == 1 ? authors.iterator().next() : null;
-                add(new Change(identity, lastEvent, new Run(author, messages), users));
+                folded.add(new Numbered(++number, new Change(identity, lastEvent, new Run(author, messages), users)));
             }
+            changes = folded; // only now, so that a lack of heap loses no change
+            lastNumber = number;
             long size = count();
             setSize(size, foldBytes + 2 * size);
             needsFold = false;
@@ -329,8 +391,8 @@ public final class Unconfirmed {
     @GuardedBy("this")
     private long count() {
         long size = 0;
-        for (Numbered each : changes) {
-            size += Replay.size(each.change.run.messages);
+        for (int index = 0; index < changes.size(); index++) {
+            size += Replay.size(changes.get(index).change.run.messages);
         }
         return size;
     }

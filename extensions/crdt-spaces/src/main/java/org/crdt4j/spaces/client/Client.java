@@ -20,6 +20,10 @@ import org.crdt4j.spaces.sync.DeviceSync;
 import org.crdt4j.spaces.sync.SpaceList;
 import org.crdt4j.spaces.sync.SpaceSync;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.threads.Retry;
+import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.spaces.threads.ThreadFailure;
 import org.crdt4j.spaces.threads.Threads;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +45,15 @@ public final class Client {
     final OtherPrograms otherPrograms;
     final Overview overview;
     final MySpaces mySpaces;
+
+    /** Replaces the connection because a lack of heap may have lost a frame or a step. Any thread may run it, and it needs no heap. */
+    final Runnable interrupted;
+
+    private final ThreadFailure threadFailure;
+
+    /* a field, since the first use of a literal needs heap */
+    private final String work;
+
     private final ClientNetwork network;
     private final Executor queue;
 
@@ -50,12 +63,19 @@ public final class Client {
     private @Nullable Requests requests;
     private CompletableFuture<Void> closing = CompletableFuture.completedFuture(null);
 
+    /* The writer sets this, and the connection's queue shows it. */
+    private volatile @Nullable Throwable lastWriteFailure;
+
     /** Creates a client, which does nothing until it is started. */
     public Client(SpaceHost spaces, Device device, ClientNetwork network, Supplier<String> tokens, Threads threads) {
         this.spaces = spaces;
         this.device = device;
         this.network = network;
-        queue = threads.client;
+        SerialQueue own = SerialQueue.on(threads.connections, this::repair);
+        interrupted = own::requestRepair;
+        queue = threads.ofClient(own);
+        threadFailure = threads.failure;
+        work = "synchronising with the server";
         trackThreads = threads.tracks;
         callbacks = threads.callbacks;
         otherPrograms = new OtherPrograms(this, spaces.deviceStore());
@@ -90,9 +110,14 @@ public final class Client {
         }
         Track track = tracks.byName.computeIfAbsent(space, this::newTrack);
         track.isLeft = false;
-        post(() -> introduce(track), () -> {
-            var unused = track.queue.close();
-        });
+        try {
+            post(() -> introduce(track), () -> {
+                var unused = track.queue.close();
+            });
+        } catch (Error failure) { // the next connection introduces it
+            interrupted.run();
+            throw failure;
+        }
         return track;
     }
 
@@ -157,13 +182,18 @@ public final class Client {
 
     /** Takes the news that commits to the store of the device fail; null if they succeed again. */
     void storeFailed(@Nullable Throwable failure) {
+        lastWriteFailure = failure;
         post(() -> {
-            storeFailure = failure == null
-                    ? null
-                    : new SyncReason(SyncReason.Kind.DEVICE_FULL, "the device cannot store changes: " + failure);
+            noteStoreFailure(failure);
             overview.setOffline(obstacle());
             tracks.active().forEach(track -> track.post(() -> rounds.publish(track)));
         });
+    }
+
+    private void noteStoreFailure(@Nullable Throwable failure) {
+        storeFailure = failure == null
+                ? null
+                : new SyncReason(SyncReason.Kind.DEVICE_FULL, "the device cannot store changes: " + failure);
     }
 
     /** Returns why no changes can be exchanged now, or null. */
@@ -196,24 +226,52 @@ public final class Client {
         try {
             step.run();
         } catch (RuntimeException | Error failure) {
+            if (Shortage.isCauseOf(failure)) {
+                throw failure; // the queue repairs that
+            }
             failed(failure);
+        }
+    }
+
+    /* A new connection gives each space a new start, and sets all timers again. */
+    private void repair() {
+        if (!isClosed) {
+            noteStoreFailure(lastWriteFailure);
+            otherPrograms.startOver();
+            cursors.startOver();
+            connection.startOver();
+        }
+    }
+
+    /** Returns an action that needs no heap, and lets a step that completes a future run as soon as there is heap for it. */
+    Runnable outlasting(Runnable step) {
+        return new Retry(() -> callbacks.execute(() -> Shortage.outlast(step)));
+    }
+
+    /** Reports an {@link Error} or a shortage that has interrupted work which a new connection does not repair. It needs no heap. */
+    void leftHalfDone(Throwable failure) {
+        if (failure instanceof Error || Shortage.isCauseOf(failure)) {
+            threadFailure.report(work, failure);
         }
     }
 
     /** Ends the connection after a step has failed, in the connection's queue. What was not confirmed is asked again on the next one. */
     void failed(Throwable failure) {
+        if (failure instanceof Error) {
+            threadFailure.survived(work, failure);
+        }
         LOGGER.log(Level.WARNING, "the client connects again after a failure", failure);
         connection.fail(Reasons.ofDevice(failure, failure.toString()));
     }
 
     /** Runs a step in the connection's queue after a delay. */
     void after(Duration delay, Runnable step) {
-        network.schedule(delay, () -> post(step));
+        network.schedule(delay, new Retry(() -> post(step)));
     }
 
     /** Runs a step in the queue of a track after a delay. */
     void after(Track track, Duration delay, Runnable step) {
-        network.schedule(delay, () -> track.post(step));
+        network.schedule(delay, new Retry(() -> track.post(step)));
     }
 
     /** Runs a step for the application, in the queue of a space if that has one, and returns its result. */

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -19,6 +19,7 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a client connected and logged in. The connection's queue owns it. Any thread may read what is volatile. */
@@ -125,16 +126,28 @@ final class Connection {
         Client.LOGGER.log(failures == 0 ? Level.INFO : Level.DEBUG, "the client is offline: {0}", reason.message());
         boolean isAskedFor = current.isDoubted;
         close(reason, failsFutures);
-        int count = ++failures;
         if (isAskedFor) {
+            failures++;
             open();
-            return;
+        } else {
+            openLater();
         }
+    }
+
+    /** Ends what there is of a connection, and tries again after a pause. It can follow any step that was interrupted, including itself. */
+    void startOver() {
+        close(Reasons.INTERRUPTED);
+        openLater();
+    }
+
+    private void openLater() {
+        int count = failures + 1;
         client.after(pause(count - 1), () -> {
             if (failures == count) {
                 open();
             }
         });
+        failures = count;
     }
 
     void close(SyncReason reason) {
@@ -176,9 +189,31 @@ final class Connection {
 
         /* The supplier may block until a user logs in, so it runs outside the queue. */
         void withToken(Consumer<String> step) {
-            var unused = CompletableFuture.supplyAsync(this::token, client.callbacks)
-                    .whenComplete((token, failure) -> post(
-                            failure == null ? () -> step.accept(token) : () -> fail(Reasons.ofTokenSupplier(failure))));
+            client.callbacks.execute(() -> {
+                try {
+                    post(withTokenOrFailure(step));
+                } catch (RuntimeException | Error failure) {
+                    interruptedBy(failure);
+                }
+            });
+        }
+
+        private Runnable withTokenOrFailure(Consumer<String> step) {
+            try {
+                String token = token();
+                return () -> step.accept(token);
+            } catch (Throwable failure) {
+                if (Shortage.isCauseOf(failure)) {
+                    throw failure;
+                }
+                return () -> fail(Reasons.ofTokenSupplier(new CompletionException(failure)));
+            }
+        }
+
+        /* The repair precedes each later frame. */
+        private void interruptedBy(Throwable failure) {
+            client.interrupted.run();
+            Shortage.rethrowOthers(failure);
         }
 
         private String token() {
@@ -191,13 +226,16 @@ final class Connection {
 
         void dial(String token) {
             hasToken = true;
-            var unused = network.connect(token, this).whenComplete((opened, failure) -> {
-                if (failure != null) {
-                    post(() -> fail(Reasons.ofDialling(failure)));
-                } else {
-                    client.post(() -> greet(opened, token), () -> opened.close(NORMAL, ""));
-                }
-            });
+            Shortage.whenDone(
+                    network.connect(token, this),
+                    (opened, failure) -> {
+                        if (failure != null) {
+                            post(() -> fail(Reasons.ofDialling(failure)));
+                        } else {
+                            client.post(() -> greet(opened, token), () -> opened.close(NORMAL, ""));
+                        }
+                    },
+                    client.interrupted);
         }
 
         private void greet(SocketConnection opened, String token) {
@@ -249,13 +287,19 @@ final class Connection {
 
         @Override
         public void receive(byte[] message) {
-            post(() -> {
-                silentBeats = 0;
-                messages++;
-                Frame frame = Frames.decode(message);
-                isDoubted &= frame instanceof Frame.Bye;
-                handle(frame);
-            });
+            try {
+                post(() -> take(message));
+            } catch (Error failure) {
+                interruptedBy(failure);
+            }
+        }
+
+        private void take(byte[] message) {
+            silentBeats = 0;
+            messages++;
+            Frame frame = Frames.decode(message);
+            isDoubted &= frame instanceof Frame.Bye;
+            handle(frame);
         }
 
         private void handle(Frame frame) {
@@ -305,7 +349,11 @@ final class Connection {
 
         @Override
         public void closed() {
-            post(() -> fail(Reasons.DISCONNECTED));
+            try {
+                post(() -> fail(Reasons.DISCONNECTED));
+            } catch (Error failure) {
+                interruptedBy(failure);
+            }
         }
     }
 }

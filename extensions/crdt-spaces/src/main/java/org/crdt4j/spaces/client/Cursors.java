@@ -39,6 +39,11 @@ final class Cursors {
         }
     }
 
+    /** Lets the next move plan a commit, since the one that was planned may have been lost. */
+    synchronized void startOver() {
+        isSaveDue = false;
+    }
+
     /* Returns whether a commit has to be planned. */
     private synchronized boolean set(Track track, Cursor cursor) {
         track.cursor = cursor;

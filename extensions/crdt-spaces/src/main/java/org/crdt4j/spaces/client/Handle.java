@@ -16,6 +16,7 @@ import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReport;
 import org.crdt4j.spaces.sync.SyncStatus;
+import org.crdt4j.spaces.threads.Shortage;
 import org.crdt4j.spaces.threads.Waiters;
 
 /** What the application holds of a space's synchronisation. Thread-safe. */
@@ -56,17 +57,20 @@ final class Handle implements SpaceSync {
         Receipts.Receipt receipt = track.receipts.open();
         int generation = track.cursor.generation();
         CompletableFuture<Void> onDevice = track.receipts.collect(receipt, () -> client.spaces.confirm(space, changes));
-        var unused = onDevice.whenComplete((stored, failure) -> {
-            if (failure == null) {
-                track.await(receipt);
-            } else if (!receipt.future.isDone()) {
-                Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                SyncReason reason = isRevocation(cause, generation)
-                        ? Reasons.NO_ACCESS
-                        : Reasons.ofDevice(cause, String.valueOf(cause.getMessage()));
-                track.receipts.failUnstored(receipt, reason, cause);
-            }
-        });
+        Shortage.whenDone(
+                onDevice,
+                (stored, failure) -> {
+                    if (failure == null) {
+                        track.await(receipt);
+                    } else if (!receipt.future.isDone()) {
+                        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+                        SyncReason reason = isRevocation(cause, generation)
+                                ? Reasons.NO_ACCESS
+                                : Reasons.ofDevice(cause, String.valueOf(cause.getMessage()));
+                        track.receipts.failUnstored(receipt, reason, cause);
+                    }
+                },
+                track.queue.interrupted);
         Waiters.passCancellation(receipt.future, onDevice);
         return receipt.future;
     }
@@ -76,7 +80,8 @@ final class Handle implements SpaceSync {
         Track track = client.track(space);
         CompletableFuture<Void> sent = confirm(() -> {});
         CompletableFuture<Void> future = new CompletableFuture<>();
-        var unused = sent.whenComplete((done, failure) -> {
+        Runnable end = () -> {
+            Throwable failure = sent.handle((done, thrown) -> thrown).join();
             SyncReason heldBack = track.heldBack.reason(client.setAsideStore.of(space));
             if (failure != null) {
                 future.completeExceptionally(failure);
@@ -85,7 +90,8 @@ final class Handle implements SpaceSync {
             } else {
                 future.complete(null);
             }
-        });
+        };
+        Shortage.whenDone(sent, (done, failure) -> end.run(), client.outlasting(end));
         Waiters.passCancellation(future, sent);
         return future;
     }

@@ -79,7 +79,7 @@ final class LastChanges {
     }
 
     private void passOn(Keeper keeper) {
-        if (replica.storageFailure().isPresent()) {
+        if (unconfirmed.hasStopped()) {
             return; // its objects may be changed halfway, so only onLost gets what is not stored
         }
         try {

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ final class Observed<T> {
 
     private final Executor callbacks;
     private final Set<Listener<?>> listeners = ConcurrentHashMap.newKeySet(1);
+    private final Retry callAll = new Retry(() -> listeners.forEach(listener -> listener.callSoon.run()));
     private volatile T value;
 
     Observed(T first, Executor callbacks) {
@@ -36,7 +38,7 @@ final class Observed<T> {
     void set(T next) {
         if (!next.equals(value)) {
             value = next;
-            listeners.forEach(listener -> listener.callSoon.run());
+            callAll.run();
         }
     }
 
@@ -67,7 +69,7 @@ final class Observed<T> {
 
     private final class Listener<P> {
 
-        final Runnable callSoon = SerialQueue.on(callbacks).coalescing(this::call);
+        final Runnable callSoon = SerialQueue.afresh(callbacks).coalescing(this::call);
         final AtomicBoolean isDue = new AtomicBoolean();
         final boolean isOfWhole;
         private final Function<T, P> part;

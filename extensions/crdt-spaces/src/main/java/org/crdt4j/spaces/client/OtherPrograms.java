@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.Retry;
 
 /**
  * Finds what other programs have written to the store of the device, since they may end before they have sent it. A loaded space reports what
@@ -20,12 +21,14 @@ final class OtherPrograms {
 
     private final Client client;
     private final AtomicBoolean isCheckPosted = new AtomicBoolean();
+    private final Retry postCheck;
     private final boolean isExclusive;
     private boolean isShared;
     private long position;
 
     OtherPrograms(Client client, Store store) {
         this.client = client;
+        postCheck = new Retry(() -> client.post(this::checkAsPosted));
         isExclusive = store.isExclusive();
     }
 
@@ -51,13 +54,20 @@ final class OtherPrograms {
     /** Looks soon at the spaces that are not loaded. */
     void checkSoon() {
         if (isCheckPosted.compareAndSet(false, true)) {
-            client.post(() -> {
-                isCheckPosted.set(false);
-                attempt(() -> {
-                    var unused = check();
-                });
-            });
+            postCheck.run();
         }
+    }
+
+    private void checkAsPosted() {
+        isCheckPosted.set(false);
+        attempt(() -> {
+            var unused = check();
+        });
+    }
+
+    /** Lets the next check read the whole feed, since a look at a space may have been lost. */
+    void startOver() {
+        position = 0;
     }
 
     /* A failure must not end the connection. The next poll tries again. */

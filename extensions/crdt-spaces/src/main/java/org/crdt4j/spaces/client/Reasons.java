@@ -17,6 +17,8 @@ final class Reasons {
 
     static final SyncReason CONNECTING = new SyncReason(Kind.CONNECTING, "the client is connecting");
     static final SyncReason NO_ANSWER = new SyncReason(Kind.NO_NETWORK, "the server does not answer");
+    static final SyncReason INTERRUPTED =
+            new SyncReason(Kind.OTHER, "the connection was ended because the device has lacked memory");
     static final SyncReason DISCONNECTED = new SyncReason(Kind.NO_NETWORK, "the connection was closed");
     static final SyncReason NO_ACCESS = new SyncReason(Kind.NO_ACCESS, "the user has no access to the space");
     static final SyncReason READ_ONLY = new SyncReason(Kind.READ_ONLY, "the user may only read the space");

@@ -2,9 +2,11 @@
 package org.crdt4j.spaces.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -16,6 +18,7 @@ import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.Waiters;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,10 @@ final class Receipts {
     /** One future. The monitor of its {@code Receipts} guards it. */
     static final class Receipt {
         final CompletableFuture<Void> future = new CompletableFuture<>();
+
+        /** Whether the device has stored its changes. The stage follows in the queue of the track. */
+        volatile boolean isOnDevice;
+
         private final Track track;
         private Stage stage = Stage.ON_DEVICE;
         private boolean isListed;
@@ -86,7 +93,8 @@ final class Receipts {
     private final Waiters<Receipt, @Nullable Void> waiting = new Waiters<>();
 
     @GuardedBy("this")
-    private List<Runnable> outcomes = List.of();
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque that lacks the heap to grow loses its elements
+    private final Deque<Runnable> outcomes = new LinkedList<>();
 
     @GuardedBy("this")
     private long lastNumber;
@@ -203,8 +211,9 @@ final class Receipts {
         if (receipt.firstDrops != track.drops.get() && (hasEvents || receipt.hadUnsent || !track.wasRestarted())) {
             fail(each -> each == receipt, track.lastDrop.reason(), this::outlastsDrop);
         } else if (hasEvents && receipt.lastEdit <= track.sentEdits) {
-            if (waiting.remove(receipt.future)) {
-                afterStatus(() -> receipt.future.complete(null));
+            outcomes.add(() -> receipt.future.complete(null)); // first, since it needs heap
+            if (!waiting.remove(receipt.future)) {
+                outcomes.removeLast();
             }
         } else if (hasEvents && track.phase() instanceof Phase.Uploading upload && receipt.lastEdit <= upload.edits()) {
             receipt.stage = Stage.COVERED;
@@ -214,6 +223,11 @@ final class Receipts {
             return true;
         }
         return false;
+    }
+
+    /** Returns the receipts whose changes the device has stored, although {@link #await} has not been called for them. */
+    synchronized List<Receipt> notYetWaiting() {
+        return waiting.keys(each -> each.isOnDevice && each.stage == Stage.ON_DEVICE);
     }
 
     /** Lets the waiting receipts succeed with the upload that is about to be planned. */
@@ -299,9 +313,11 @@ final class Receipts {
 
     /** Fails a receipt without waiting for a status, unless it has an outcome. Thread-safe. */
     void failNow(Receipt receipt, SyncReason reason, boolean mayStillBeSent) {
+        SyncException failure = new SyncException(track.space, reason, mayStillBeSent);
+        Retry handOver =
+                new Retry(() -> track.client.callbacks.execute(() -> receipt.future.completeExceptionally(failure)));
         if (waiting.remove(receipt.future)) {
-            SyncException failure = new SyncException(track.space, reason, mayStillBeSent);
-            track.client.callbacks.execute(() -> receipt.future.completeExceptionally(failure));
+            handOver.run();
         }
     }
 
@@ -311,14 +327,25 @@ final class Receipts {
     }
 
     private synchronized void afterStatus(Runnable outcome) {
-        outcomes = outcomes.isEmpty() ? new ArrayList<>() : outcomes;
         outcomes.add(outcome);
     }
 
-    /** Returns the tasks that complete futures. They are to run after the status has changed, so that those who wait see it. */
-    synchronized List<Runnable> takeOutcomes() {
-        List<Runnable> taken = outcomes;
-        outcomes = List.of();
-        return taken;
+    /** Returns the number of tasks that complete futures. They are to run after the status has changed, so that those who wait see it. */
+    synchronized int outcomes() {
+        return outcomes.size();
+    }
+
+    /** Hands the first of those tasks to an executor. One for which there is no heap stays, and follows the next status. */
+    void handOver(int count, Executor callbacks) {
+        for (int left = count; left > 0; left--) {
+            callbacks.execute(firstOutcome());
+            synchronized (this) {
+                outcomes.removeFirst();
+            }
+        }
+    }
+
+    private synchronized Runnable firstOutcome() {
+        return outcomes.getFirst();
     }
 }

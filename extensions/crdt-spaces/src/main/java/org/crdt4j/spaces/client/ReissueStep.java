@@ -131,9 +131,15 @@ final class ReissueStep {
         List<Work> ended = backlog.held.stream()
                 .filter(work -> identities.contains(work.identity()))
                 .toList();
-        record(result, ended, backlog.version.join(server));
-        log.apply(result, reception);
-        report(result, ended);
+        try {
+            record(result, ended, backlog.version.join(server));
+            log.apply(result, reception);
+            report(result, ended);
+        } catch (RuntimeException | Error failure) { // the store treats it like a crash, but futures may not follow
+            DeviceSpace.of(backlog.loaded).unconfirmed().interruptIfShortage(failure);
+            client.leftHalfDone(failure);
+            throw failure;
+        }
         return true;
     }
 

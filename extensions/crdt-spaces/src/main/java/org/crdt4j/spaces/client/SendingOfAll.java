@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReport;
+import org.crdt4j.spaces.threads.Shortage;
 import org.crdt4j.spaces.threads.Waiters;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +23,14 @@ final class SendingOfAll {
     private final Duration timeout;
     private final CompletableFuture<Void> result = new CompletableFuture<>();
     private final Map<Track, Receipts.Receipt> parts = new LinkedHashMap<>();
+    private final Runnable interrupted;
     private boolean isTimed;
     private boolean hasAllParts;
 
     SendingOfAll(Client client, Duration timeout) {
         this.client = client;
         this.timeout = timeout;
+        interrupted = client.outlasting(() -> result.completeExceptionally(new SyncException(Reasons.INTERRUPTED)));
     }
 
     /** Returns the future for the application. Thread-safe. */
@@ -43,6 +46,9 @@ final class SendingOfAll {
                         step.run();
                     } catch (RuntimeException failure) {
                         failOnDevice(failure);
+                    } catch (Error failure) {
+                        interrupted.run();
+                        throw failure;
                     }
                 },
                 () -> fail(Reasons.CLOSED));
@@ -61,13 +67,16 @@ final class SendingOfAll {
         if (!steps.isDone()) { // a space may be in a long update
             startTimer();
         }
-        var unused = steps.whenComplete((done, failure) -> {
-            if (failure == null) {
-                post(next);
-            } else {
-                failOnDevice(failure.getCause() == null ? failure : failure.getCause());
-            }
-        });
+        Shortage.whenDone(
+                steps,
+                (done, failure) -> {
+                    if (failure == null) {
+                        post(next);
+                    } else {
+                        failOnDevice(failure.getCause() == null ? failure : failure.getCause());
+                    }
+                },
+                interrupted);
     }
 
     /* No notification tells that another program has discarded work. The reports have to show that before the future completes. */
@@ -108,9 +117,10 @@ final class SendingOfAll {
             client.connection.reconnect();
             startTimer();
         }
+        Runnable end = client.outlasting(this::end);
         var unused = CompletableFuture.allOf(
                         parts.values().stream().map(part -> part.future).toArray(CompletableFuture<?>[]::new))
-                .whenCompleteAsync((done, failure) -> end(), client.callbacks);
+                .whenComplete((done, failure) -> end.run());
     }
 
     /* The network cannot cancel a timer, so the timer lets go of a call that has ended. */

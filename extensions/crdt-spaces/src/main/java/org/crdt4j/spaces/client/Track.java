@@ -14,6 +14,7 @@ import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** What a client knows of one space. Its own queue owns it, except for what is volatile or says otherwise. */
@@ -141,22 +142,39 @@ final class Track {
 
     /** Runs a step in the queue, unless the client is closed by then. Thread-safe. */
     void post(Runnable step) {
-        queue.post(step, () -> {});
+        try {
+            queue.post(step, () -> {});
+        } catch (Error failure) {
+            queue.interrupted.run();
+            throw failure;
+        }
     }
 
     /** Lets a receipt wait for the server, once the device has stored its changes. Thread-safe. */
     void await(Receipts.Receipt receipt) {
+        receipt.isOnDevice = true;
         queue.post(() -> client.rounds.await(this, receipt), () -> receipts.failNow(receipt, Reasons.CLOSED, true));
     }
 
     /** Asks about the space soon, if there is a reason. Thread-safe. */
     void considerSoon() {
         if (isEditPosted.compareAndSet(false, true)) {
-            post(() -> {
-                isEditPosted.set(false);
-                client.rounds.consider(this);
-            });
+            try {
+                post(() -> {
+                    isEditPosted.set(false);
+                    client.rounds.consider(this);
+                });
+            } catch (Error failure) { // the edit is complete, and the repair sends it
+                queue.interrupted.run();
+                Shortage.rethrowOthers(failure);
+            }
         }
+    }
+
+    /** Makes up for the steps that a lack of heap may have kept out of the queue. */
+    void recoverLostSteps() {
+        isEditPosted.set(false);
+        receipts.notYetWaiting().forEach(this::await);
     }
 
     static SyncReport report(
@@ -226,7 +244,7 @@ final class Track {
      * @param setAside its work that is set aside
      */
     void publish(@Nullable SyncReason offline, List<Work> setAside) {
-        List<Runnable> outcomes = receipts.takeOutcomes();
+        int outcomes = receipts.outcomes();
         statusLock.lock();
         try {
             boolean awaitsAccess = setAside.stream().anyMatch(Work::awaitsAccess);
@@ -258,7 +276,7 @@ final class Track {
         } finally {
             statusLock.unlock();
         }
-        outcomes.forEach(client.callbacks::execute);
+        receipts.handOver(outcomes, client.callbacks);
     }
 
     /** Returns the progress of the upload, or else of a download. */

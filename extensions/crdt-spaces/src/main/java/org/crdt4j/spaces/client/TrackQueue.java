@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.spaces.threads.Shortage;
 import org.crdt4j.spaces.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the steps of one space in order. A step may wait for the lock of that space, and no other space waits for it. Thread-safe. */
 final class TrackQueue {
+
+    /** Gives the space a new start because a lack of heap may have lost a step. Any thread may run it, and it needs no heap. */
+    final Runnable interrupted;
 
     private final Client client;
     private final Track track;
@@ -26,7 +30,8 @@ final class TrackQueue {
     TrackQueue(Track track) {
         this.track = track;
         client = track.client;
-        queue = SerialQueue.on(client.trackThreads);
+        queue = SerialQueue.on(client.trackThreads, this::repair);
+        interrupted = queue::requestRepair;
     }
 
     /** Whether the calling thread is within a step. */
@@ -55,10 +60,23 @@ final class TrackQueue {
             step.run();
             client.rounds.proceed(track);
         } catch (Throwable failure) {
+            if (Shortage.isCauseOf(failure)) {
+                throw failure; // the queue repairs that
+            }
             client.post(() -> client.failed(failure));
             client.rounds.disconnected(track, null); // at once, so that the rest of an answer is ignored
         } finally {
             exemption = null;
+        }
+    }
+
+    /* The server may be in the middle of an answer, so the connection is replaced too. */
+    private void repair() {
+        try {
+            client.rounds.disconnected(track, isClosed ? Reasons.CLOSED : null);
+            track.recoverLostSteps();
+        } finally {
+            client.interrupted.run();
         }
     }
 

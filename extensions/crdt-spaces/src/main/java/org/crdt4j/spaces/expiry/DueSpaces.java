@@ -12,13 +12,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.Jobs;
 
 /** Finds the spaces whose deadline has come, and visits them while this process has the turn. Thread-safe. */
 public final class DueSpaces {
@@ -43,7 +43,7 @@ public final class DueSpaces {
     private final Inspection inspection;
     private final KnownSettings known;
     private final Map<String, CompletableFuture<Void>> visits = new ConcurrentHashMap<>();
-    private final AtomicBoolean hasRound = new AtomicBoolean();
+    private final Jobs rounds;
 
     /* used by one round at a time */
     private final Turn turn;
@@ -70,6 +70,10 @@ public final class DueSpaces {
         others = new OtherStamps(store, marks, known, advice);
         inspection = new Inspection(store, marks, advice);
         turn = new Turn(store, marks.stamp, takenOverPrefixes);
+        rounds = new Jobs(
+                executor,
+                all -> round(System::currentTimeMillis),
+                failure -> diagnostics.failed("the spaces whose data expires cannot be found now", failure));
     }
 
     /** Stores the settings of this process, so that one with other settings can serve its deadlines. Must precede the first commit. */
@@ -79,16 +83,8 @@ public final class DueSpaces {
 
     /** Starts a round in the background, unless one is under way. */
     public void request() {
-        if (!hasRound.getAndSet(true)) {
-            executor.execute(() -> {
-                try {
-                    round(System::currentTimeMillis);
-                } catch (RuntimeException | Error failure) {
-                    diagnostics.failed("the spaces whose data expires cannot be found now", failure);
-                } finally {
-                    hasRound.set(false);
-                }
-            });
+        if (rounds.isIdle()) {
+            rounds.request("");
         }
     }
 
@@ -169,8 +165,7 @@ public final class DueSpaces {
     private CompletableFuture<Void> begin(Due due) {
         String space = due.space;
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        visits.put(space, ended);
-        executor.execute(() -> {
+        Runnable visit = () -> {
             try {
                 if (!isStopped) {
                     new Visit(store, spaces, known, marks.settings, due.marks, space).run();
@@ -181,7 +176,14 @@ public final class DueSpaces {
                 visits.remove(space);
                 ended.complete(null);
             }
-        });
+        };
+        try {
+            visits.put(space, ended);
+            executor.execute(visit);
+        } catch (Error noHeap) { // the space would never be visited again
+            visits.remove(space);
+            throw noHeap;
+        }
         return ended;
     }
 

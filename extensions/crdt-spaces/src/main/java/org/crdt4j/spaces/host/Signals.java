@@ -7,11 +7,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
-import org.crdt4j.platform.Delays;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.spaces.threads.Workers;
 
 /** Sends signals in order without waiting for the store, and passes on those that arrive. The first byte is the kind. Thread-safe. */
 public final class Signals {
@@ -32,12 +32,15 @@ public final class Signals {
     public Signals(Store store, Executor readers, Diagnostics diagnostics) {
         this.store = store;
         this.diagnostics = diagnostics;
-        queue = SerialQueue.on(readers);
+        queue = SerialQueue.afresh(readers);
     }
 
     public void send(String space, byte[] data) {
         int bytes = data.length + OVERHEAD_OF_A_SIGNAL;
-        if (freeBytes.tryAcquire(bytes)) {
+        if (!freeBytes.tryAcquire(bytes)) {
+            return;
+        }
+        try {
             queue.execute(() -> {
                 freeBytes.release(bytes);
                 try {
@@ -46,13 +49,17 @@ public final class Signals {
                     diagnostics.failed("signals cannot be sent now", failure);
                 }
             });
+        } catch (Error noHeap) {
+            freeBytes.release(bytes);
+            throw noHeap;
         }
     }
 
     /** Waits briefly for the queued signals, so that other processes learn that the users of this one have left. */
     public void flush() {
         if (!queue.isIdle()) {
-            Delays.completeOnTimeout(
+            Workers.shared()
+                    .completeOnTimeout(
                             queue.submit(() -> {}, false).thenApply(sent -> true),
                             false,
                             Duration.ofSeconds(FLUSH_SECONDS))

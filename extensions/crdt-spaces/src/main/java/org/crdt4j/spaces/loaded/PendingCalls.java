@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.crdt4j.replica.ListenerCalls;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the calls of listeners that no writing thread makes, and lets closing wait for the calls that are pending. Thread-safe. */
@@ -19,6 +20,10 @@ public final class PendingCalls implements Executor {
 
     private final Executor callbacks;
     private final AtomicInteger tasks = new AtomicInteger();
+
+    /* The first use of a thread-local variable by a thread needs heap. */
+    private final Runnable prepareThread = () -> CALLING.set(CALLING.get());
+    private final Runnable forgetEmptyQueues = this::forgetEmptyQueues;
 
     /* The queues of replaced spaces that still have calls. The last of these move the listeners to the successor. */
     private final Set<ListenerCalls> replaced = ConcurrentHashMap.newKeySet();
@@ -39,15 +44,16 @@ public final class PendingCalls implements Executor {
     }
 
     private void run(Runnable task) {
+        Shortage.outlast(prepareThread);
         PendingCalls outer = CALLING.get();
         CALLING.set(this);
         try {
             task.run();
         } finally {
             CALLING.set(outer);
-            forgetEmptyQueues();
             tasks.decrementAndGet();
         }
+        Shortage.outlast(forgetEmptyQueues);
     }
 
     /** Records the queue of a space that has left the cache for a successor. */

@@ -26,6 +26,7 @@ public final class Upkeep {
     private final Settings settings;
     private final Cache<String, LoadedSpace> cache;
     private final Reader reader;
+    private final Writer writer;
     private final Workers timer;
     private final Diagnostics diagnostics;
     private final Jobs quickJobs;
@@ -38,6 +39,7 @@ public final class Upkeep {
         this.settings = settings;
         cache = spaces.cache;
         reader = spaces.reader;
+        writer = spaces.writer;
         this.timer = timer;
         this.diagnostics = diagnostics;
         quickJobs = jobs(readers, false);
@@ -87,8 +89,19 @@ public final class Upkeep {
         HostedTwins.dropUnused();
         boolean isThorough = ++rounds % ROUNDS_TO_A_THOROUGH_ONE == 0;
         for (LoadedSpace loaded : cache.values()) {
+            remind(loaded);
             if (!loaded.isStale() && !loaded.hasStopped()) { // replacing it needs the store
                 attempt("the upkeep of a space has failed", () -> maintain(loaded.name(), isThorough));
+            }
+        }
+    }
+
+    /* A lack of heap can lose the call that wakes the writer or a reader. */
+    private void remind(LoadedSpace loaded) {
+        if (!loaded.hasEnded() && !loaded.isConfirmed()) {
+            writer.request(loaded);
+            if (loaded.waitsForRead()) {
+                reader.request(loaded.name());
             }
         }
     }

@@ -112,9 +112,10 @@ public final class Writer implements Runnable {
     }
 
     synchronized void request(LoadedSpace loaded) {
-        if (due.add(loaded) && due.size() == 1) {
+        if (due.isEmpty()) { // first, since a set may lack heap after it has taken an element
             notifyAll();
         }
+        due.add(loaded);
     }
 
     /**
@@ -179,10 +180,10 @@ public final class Writer implements Runnable {
             pauseNanos = MIN_PAUSE_NANOS;
             return true;
         } catch (RuntimeException | Error failure) { // the commit is in doubt, and is repeated
-            diagnostics.commitFailed(failure);
-            taken.forEach(this::request);
             spacesAtOnce = 1;
             renewAt = System.nanoTime(); // only a commit ends the failure, also if the changes are dropped meanwhile
+            diagnostics.commitFailed(failure);
+            taken.forEach(this::request);
             return false;
         }
     }
@@ -327,8 +328,13 @@ public final class Writer implements Runnable {
     private void fence(HeldLease held, Runnable end, String reason) {
         Set<String> loadedBefore = loadedBeforeRestore(held);
         end.run();
-        diagnostics.fenced(reason);
-        reportLostCommits(held, loadedBefore);
+        try {
+            diagnostics.fenced(reason);
+            reportLostCommits(held, loadedBefore);
+        } catch (Error failure) { // the lease has ended, so nothing repeats this
+            diagnostics.leftHalfDone(failure);
+            throw failure;
+        }
         for (LoadedSpace loaded : cache.values()) {
             if (loaded.lease() == held) {
                 replace(loaded);

@@ -3,12 +3,12 @@ package org.crdt4j.spaces.memory;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
+import java.util.LinkedList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.spaces.threads.Retry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One share of the {@link HeapBudget}. Work takes bytes from it, and releases them when it ends. Threads that wait get their bytes in the order
@@ -24,17 +24,19 @@ public final class Share {
 
         Waiter(long bytes, Runnable granted) {
             this.bytes = bytes;
-            this.granted = granted;
+            this.granted = new Retry(granted);
         }
     }
 
     private final long capacity;
 
     @GuardedBy("this")
-    private final Deque<Waiter> waiters = new ArrayDeque<>();
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque that lacks the heap to grow loses its elements
+    private final Deque<Waiter> waiters = new LinkedList<>();
 
     @GuardedBy("this")
-    private final List<Runnable> refused = new ArrayList<>();
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque that lacks the heap to grow loses its elements
+    private final Deque<Runnable> refused = new LinkedList<>();
 
     @GuardedBy("this")
     private long free;
@@ -67,7 +69,7 @@ public final class Share {
     public synchronized boolean tryTakeInTurn(long bytes, Runnable retry) {
         boolean isTaken = tryTakeInTurn(bytes);
         if (!isTaken) {
-            refused.add(retry);
+            refused.add(new Retry(retry));
         }
         return isTaken;
     }
@@ -75,8 +77,15 @@ public final class Share {
     /** Waits for bytes, and takes them. An interrupt does not end the wait. */
     public void take(long bytes) {
         Semaphore granted = new Semaphore(0);
-        takeLater(bytes, granted::release);
-        granted.acquireUninterruptibly();
+        Waiter waiter = new Waiter(bytes, granted::release);
+        if (!takeOrEnqueue(waiter)) {
+            try {
+                granted.acquireUninterruptibly();
+            } catch (Error noHeap) {
+                giveUp(waiter);
+                throw noHeap;
+            }
+        }
     }
 
     /**
@@ -85,8 +94,9 @@ public final class Share {
      * @param granted is called once the bytes are taken, which may be within this call; it must only add a task to a queue
      */
     public void takeLater(long bytes, Runnable granted) {
-        if (takeOrEnqueue(new Waiter(bytes, granted))) {
-            granted.run();
+        Waiter waiter = new Waiter(bytes, granted);
+        if (takeOrEnqueue(waiter)) {
+            waiter.granted.run();
         }
     }
 
@@ -106,15 +116,15 @@ public final class Share {
             return isTaken;
         } finally {
             if (!isTaken) {
-                giveUp(waiter).forEach(Runnable::run);
+                giveUp(waiter);
             }
         }
     }
 
-    /** Gives back bytes that were taken. */
+    /** Gives back bytes that were taken. This needs no heap. */
     public void release(long bytes) {
         if (bytes > 0) {
-            grant(bytes).forEach(Runnable::run);
+            grant(bytes);
         }
     }
 
@@ -138,21 +148,39 @@ public final class Share {
     }
 
     /* The waiter may have got its bytes just after its wait has ended. */
-    private synchronized List<Runnable> giveUp(Waiter waiter) {
-        return grant(waiters.remove(waiter) ? 0 : waiter.bytes);
+    private void giveUp(Waiter waiter) {
+        boolean wasWaiting;
+        synchronized (this) {
+            wasWaiting = waiters.remove(waiter);
+        }
+        grant(wasWaiting ? 0 : waiter.bytes);
     }
 
-    /* Passes the free bytes to the waiting threads. Returns the calls that are due, which have to run outside the monitor. */
-    private synchronized List<Runnable> grant(long released) {
-        free += released;
-        List<Runnable> due = new ArrayList<>();
-        while (!waiters.isEmpty() && takeIfFree(waiters.element().bytes)) {
-            due.add(waiters.remove().granted);
+    /* Passes the free bytes to the waiting threads. The calls have to run outside the monitor. */
+    private void grant(long released) {
+        synchronized (this) {
+            free += released;
         }
-        if (waiters.isEmpty() && free > 0) {
-            due.addAll(refused);
-            refused.clear();
+        for (Runnable call = nextGranted(); call != null; call = nextGranted()) {
+            call.run();
         }
-        return due;
+        for (int left = dueRetries(); left > 0; left--) {
+            Runnable retry = nextRetry();
+            if (retry != null) {
+                retry.run();
+            }
+        }
+    }
+
+    private synchronized @Nullable Runnable nextGranted() {
+        return !waiters.isEmpty() && takeIfFree(waiters.element().bytes) ? waiters.remove().granted : null;
+    }
+
+    private synchronized int dueRetries() {
+        return waiters.isEmpty() && free > 0 ? refused.size() : 0;
+    }
+
+    private synchronized @Nullable Runnable nextRetry() {
+        return refused.poll();
     }
 }

@@ -2,10 +2,10 @@
 package org.crdt4j.spaces.server;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedList;
 import java.util.Map;
 import org.crdt4j.spaces.memory.HeapBudget;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +72,8 @@ final class DownloadQueue {
     private final long mostBytesOfAConnection;
 
     @GuardedBy("this")
-    private final Deque<Turn> waiting = new ArrayDeque<>();
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque that lacks the heap to grow loses its elements
+    private final Deque<Turn> waiting = new LinkedList<>();
 
     @GuardedBy("this")
     private final Map<Content.Key, Shared> contents = new HashMap<>();

@@ -31,6 +31,7 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.threads.LogLimit;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** What the sessions of one endpoint share: who watches which space, and the news of the store. Thread-safe. */
@@ -91,7 +92,7 @@ public final class Hub implements SocketEndpoint {
         largeDownloads = new DownloadQueue(budget.largeDownloads(ofAConnection), ofAConnection);
         fences = new UploadFences(this, spaces.threads().connections);
         signer = new VersionSigner(spaces.store());
-        pollSoon = SerialQueue.on(spaces.threads().connections).coalescing(this::poll);
+        pollSoon = SerialQueue.afresh(spaces.threads().connections).coalescing(this::poll);
         news = spaces.store().listen(new News());
         /* Until a restore is noticed, a copy may have been served with a tag of the restored log and the content of the lost one. */
         replacements = spaces.onReplaced(space -> hint(space, Frame.NO_TAG));
@@ -231,6 +232,9 @@ public final class Hub implements SocketEndpoint {
     /** Warns of each kind of problem once a minute, since clients can cause failures at will. */
     void failed(String problem, Throwable failure) {
         long count = failures.incrementAndGet();
+        if (failure instanceof Error && !Shortage.isCauseOf(failure)) {
+            spaces.threads().failure.report("serving a client", failure);
+        }
         if (!isClosed) {
             Level level = logLimit.admits(problem) ? Level.WARNING : Level.DEBUG;
             LOGGER.log(level, problem + " (failure " + count + ")", failure);

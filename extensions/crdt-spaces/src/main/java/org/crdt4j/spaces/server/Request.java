@@ -8,6 +8,7 @@ import org.crdt4j.spaces.protocol.Block;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,7 @@ final class Request {
         this.watch = watch;
         hasUpload = sync.upload().length > 0;
         frame = new AtomicReference<>(sync);
-        queue = SerialQueue.on(task -> watch.session.steps.add(watch.space, task));
+        queue = SerialQueue.on(task -> watch.session.steps.add(watch.space, task), this::repair);
         turn = new UploadTurn(hub.spaces, sync.upload().length);
         exchange = new Exchange(hub, watch, turn);
         delivery = new Delivery(hub, watch.session, held, queue.coalescing(() -> attempt(this::answer)));
@@ -94,8 +95,11 @@ final class Request {
         if (stored.isDone() && !stored.isCompletedExceptionally()) {
             answer();
         } else {
-            var unused = stored.whenComplete((done, failure) ->
-                    queue.execute(failure == null ? () -> attempt(this::answer) : () -> fail(notStored())));
+            Shortage.whenDone(
+                    stored,
+                    (done, failure) ->
+                            queue.execute(failure == null ? () -> attempt(this::answer) : () -> fail(notStored())),
+                    queue::requestRepair);
         }
     }
 
@@ -115,9 +119,16 @@ final class Request {
             return;
         }
         hasReply = true;
-        var unused = made.stored()
-                .handle((done, failure) ->
-                        failure == null ? reply.complete(made) : reply.completeExceptionally(notStored()));
+        Shortage.whenDone(
+                made.stored(),
+                (done, failure) -> {
+                    if (failure == null) {
+                        reply.complete(made);
+                    } else {
+                        reply.completeExceptionally(notStored());
+                    }
+                },
+                watch.session.abort);
     }
 
     private static Exchange.Decline notStored() {
@@ -133,10 +144,22 @@ final class Request {
     }
 
     private void fail(Throwable failure) {
+        release();
+        reply.completeExceptionally(failure);
+    }
+
+    private void repair() {
+        watch.session.abort.run();
+        release();
+        if (isClosed) {
+            delivery.end();
+        }
+    }
+
+    private void release() {
         frame.set(null);
         turn.end();
         taken.complete(null);
-        reply.completeExceptionally(failure);
     }
 
     /** Ends it because its connection has closed. An upload that has not begun is dropped, and one that has keeps its turn until it is stored. */

@@ -14,6 +14,7 @@ import org.crdt4j.spaces.protocol.Changes;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.SyncReason;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** The open requests of one session, from their arrival to the last frame of their answers. The queue of the session owns it. */
@@ -90,9 +91,12 @@ final class Requests {
             admitted.put(watch, request);
             countUntilTaken(request, uncountedBytes);
             session.keepMessageUntil(request.taken);
-            var unused = request.reply.whenComplete((reply, failure) -> session.executeHereIfIdle(
-                    failure == null ? () -> answer(watch, request, reply) : () -> failed(watch, failure),
-                    () -> endedAfterClosing(watch, failure)));
+            Shortage.whenDone(
+                    request.reply,
+                    (reply, failure) -> session.executeHereIfIdle(
+                            failure == null ? () -> answer(watch, request, reply) : () -> failed(watch, failure),
+                            () -> endedAfterClosing(watch, failure)),
+                    session.abort);
             request.begin();
         });
     }
@@ -108,7 +112,12 @@ final class Requests {
             throw Exchange.Decline.later(
                     SyncReason.Kind.SERVER_CANNOT_STORE, "too many uploads are waiting at the server");
         }
-        var unused = request.taken.thenRun(() -> share.release(part));
+        try {
+            var unused = request.taken.thenRun(() -> share.release(part));
+        } catch (Error noHeap) {
+            share.release(part);
+            throw noHeap;
+        }
     }
 
     private void endedAfterClosing(Watch watch, @Nullable Throwable failure) {

@@ -24,6 +24,7 @@ import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,10 @@ final class Session implements QueuedSession {
     final Watches watches;
     final Delays delays;
     final Steps steps;
+
+    /** Closes the connection because a lack of heap may have lost a message or a step. Any thread may run it, and it needs no heap. */
+    final Runnable abort;
+
     private final Hub hub;
     private final Handshake handshake;
     private final SocketConnection connection;
@@ -90,6 +95,9 @@ final class Session implements QueuedSession {
     private volatile long serveAt;
     private volatile boolean isOver;
 
+    /* whether the web server has said that the connection is closed */
+    private volatile boolean isClosed;
+
     /* completes when the web server no longer has to wait for this session */
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -97,7 +105,8 @@ final class Session implements QueuedSession {
         this.hub = hub;
         this.handshake = handshake;
         this.connection = connection;
-        queue = SerialQueue.on(hub.spaces.threads().connections);
+        queue = SerialQueue.on(hub.spaces.threads().connections, this::repair);
+        abort = queue::requestRepair;
         serveSoon = coalescing(() -> {});
         recheckSoon = coalescing(() -> recheckAt = 0);
         allowance = new Allowance(hub);
@@ -434,20 +443,47 @@ final class Session implements QueuedSession {
     void end(int code, String reason) {
         if (!isOver) {
             isOver = true;
-            Hub.LOGGER.log(Level.DEBUG, "a client is disconnected: {0}", reason);
-            connection.send(Frames.encode(new Frame.Bye(reason)));
-            connection.close(code, reason);
+            try {
+                Hub.LOGGER.log(Level.DEBUG, "a client is disconnected: {0}", reason);
+                connection.send(Frames.encode(new Frame.Bye(reason)));
+                connection.close(code, reason);
+            } catch (Error failure) {
+                abort.run();
+                Shortage.rethrowOthers(failure);
+            }
+        }
+    }
+
+    /* The client connects again, and asks for all that has no answer. */
+    private void repair() {
+        isOver = true;
+        if (isClosed) {
+            release();
+            ended.complete(null);
+        } else {
+            connection.close(FAILED, "the server has failed");
         }
     }
 
     @Override
     public void closed() {
+        isClosed = true;
         queue.runAndWait(this::release);
     }
 
     @Override
     public CompletableFuture<Void> enqueueClose() {
-        var unused = queue.submit(this::release, true).whenComplete((done, failure) -> ended.complete(null));
+        isClosed = true;
+        Shortage.whenDone(
+                queue.submit(this::release, true),
+                (done, failure) -> {
+                    if (Shortage.isCauseOf(failure)) {
+                        abort.run();
+                    } else {
+                        ended.complete(null);
+                    }
+                },
+                abort);
         return ended;
     }
 

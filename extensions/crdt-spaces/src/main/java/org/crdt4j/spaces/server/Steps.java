@@ -2,10 +2,12 @@
 package org.crdt4j.spaces.server;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.threads.Retry;
+import org.crdt4j.spaces.threads.Shortage;
 import org.crdt4j.spaces.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +22,11 @@ final class Steps {
     private record Running(String space, long since, Runnable exemption) {}
 
     private final Hub hub;
+    private final Retry askForWorker;
 
     @GuardedBy("this")
-    private final Deque<Step> waiting = new ArrayDeque<>(2);
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque that lacks the heap to grow loses its elements
+    private final Deque<Step> waiting = new LinkedList<>();
 
     /* whether a step is running, or a worker has been asked for */
     @GuardedBy("this")
@@ -32,6 +36,7 @@ final class Steps {
 
     Steps(Hub hub) {
         this.hub = hub;
+        askForWorker = new Retry(() -> hub.spaces.threads().connections.execute(this::runNext));
     }
 
     void add(String space, Runnable task) {
@@ -42,15 +47,22 @@ final class Steps {
             }
             isActive = true;
         }
-        hub.spaces.threads().connections.execute(this::runNext);
+        askForWorker.run();
     }
 
     private void runNext() {
         Step step;
-        synchronized (this) {
-            step = waiting.remove();
+        Running own;
+        try {
+            synchronized (this) {
+                own = new Running(waiting.element().space, hub.now(), Workers.exemptionOfCurrentTask());
+                step = waiting.remove();
+            }
+        } catch (Error failure) {
+            Shortage.rethrowOthers(failure);
+            askForWorker.later();
+            return;
         }
-        Running own = new Running(step.space, hub.now(), Workers.exemptionOfCurrentTask());
         running.set(own);
         try {
             step.task.run();
@@ -69,7 +81,7 @@ final class Steps {
                 return;
             }
         }
-        hub.spaces.threads().connections.execute(this::runNext);
+        askForWorker.run();
     }
 
     /** Leaves the running step behind if it has taken a whole tick, and another thread is using its space. */

@@ -76,11 +76,13 @@ public final class Snapshots {
         long amongUploads = UploadShares.isLarge(logBytes) ? spaces.uploads.partOf(logBytes) : 0;
         long bytes = spaces.budget.isLargeSnapshot(logBytes) ? spaces.largeEncodings.capacity() : 0;
         spaces.uploads.large().take(amongUploads);
-        spaces.largeEncodings.take(bytes);
+        long taken = 0;
         try {
+            spaces.largeEncodings.take(bytes);
+            taken = bytes;
             make(space, spaces.cache.peek(space), isRequired);
         } finally {
-            spaces.largeEncodings.release(bytes);
+            spaces.largeEncodings.release(taken);
             spaces.uploads.large().release(amongUploads);
         }
     }

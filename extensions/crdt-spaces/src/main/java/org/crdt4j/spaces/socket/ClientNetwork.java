@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.crdt4j.platform.Delays;
 import org.crdt4j.platform.VirtualMachine;
+import org.crdt4j.spaces.threads.Workers;
 
 /** How a client reaches its server, and its time. Implement it for another WebSocket library, or for a test. Thread-safe. */
 public interface ClientNetwork {
@@ -57,8 +57,8 @@ public interface ClientNetwork {
         return InstantSource.system();
     }
 
-    /** Runs a short task after a delay, on any thread. The client has no other timer. */
+    /** Runs a short task after a delay, on any thread. The client has no other timer. By default, a task that lacks heap is run again. */
     default void schedule(Duration delay, Runnable task) {
-        Delays.runAfter(delay, task);
+        Workers.shared().after("a delayed step of a client", delay, task);
     }
 }

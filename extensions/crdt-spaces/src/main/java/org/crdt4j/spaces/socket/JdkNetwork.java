@@ -11,36 +11,35 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.crdt4j.platform.Delays;
+import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.spaces.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /** Connects by the WebSocket client of the JDK. Thread-safe. */
 final class JdkNetwork implements ClientNetwork {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
-    private static final int CLOSE_SECONDS = 5;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    /* The timeout of the JDK does not come if a lack of heap has ended the thread of its client. */
+    private static final Duration LAST_TIMEOUT = CONNECT_TIMEOUT.plusSeconds(1);
 
     /* The first write to a closed socket succeeds, and a proxy may pass one more on before it notices the end itself. */
     private static final int PROBES = 3;
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(2_500);
-
-    /* An HTTP client has threads and cannot be closed, so all share one. */
-    private static final class Shared {
-        static final HttpClient HTTP = HttpClient.newHttpClient();
-    }
 
     private final URI server;
     private final @Nullable HttpClient http;
     private final BiConsumer<Duration, Runnable> timer;
 
     JdkNetwork(URI server, @Nullable HttpClient http) {
-        this(server, http, Delays::runAfter);
+        this(server, http, (delay, task) -> Workers.shared().after("probing a connection", delay, task));
     }
 
     JdkNetwork(URI server, @Nullable HttpClient http, BiConsumer<Duration, Runnable> timer) {
@@ -55,13 +54,17 @@ final class JdkNetwork implements ClientNetwork {
 
     @Override
     public CompletableFuture<SocketConnection> connect(String token, SocketSession session) {
-        WebSocket.Builder builder =
-                (http == null ? Shared.HTTP : http).newWebSocketBuilder().connectTimeout(CONNECT_TIMEOUT);
+        WebSocket.Builder builder = (http == null ? SharedHttpClient.get() : http)
+                .newWebSocketBuilder()
+                .connectTimeout(CONNECT_TIMEOUT);
         if (!token.isEmpty() && token.chars().allMatch(each -> each > ' ' && each <= '~')) {
             builder.header("Authorization", "Bearer " + token);
         }
         Incoming incoming = new Incoming(session, new Probes(timer));
-        return builder.buildAsync(server, incoming).handle((socket, failure) -> {
+        CompletableFuture<WebSocket> dial = builder.buildAsync(server, incoming);
+        CompletableFuture<WebSocket> opened =
+                Workers.shared().orTimeout(dial.thenApply(socket -> socket), LAST_TIMEOUT);
+        return opened.handle((socket, failure) -> {
             if (failure == null) {
                 Outgoing outgoing = new Outgoing(socket, incoming);
                 incoming.probes.start(outgoing::probe);
@@ -70,6 +73,7 @@ final class JdkNetwork implements ClientNetwork {
                 throw new CompletionException(
                         new HandshakeRefusedException(refused.getResponse().statusCode(), refused));
             }
+            var unused = dial.thenAccept(WebSocket::abort);
             throw failure instanceof CompletionException wrapped ? wrapped : new CompletionException(failure);
         });
     }
@@ -119,13 +123,37 @@ final class JdkNetwork implements ClientNetwork {
         private final SocketSession session;
 
         /* It owns the other fields, and makes all calls of the session. */
-        private final SerialQueue queue = SerialQueue.direct();
+        private final SerialQueue queue = SerialQueue.direct(this::failed);
         private ByteArrayOutputStream parts = new ByteArrayOutputStream();
         private boolean isOver;
+
+        private final Retry endSoon =
+                new Retry(() -> Workers.shared().after("ending a connection", Duration.ZERO, this::end));
+        private volatile @Nullable WebSocket opened;
+        private volatile boolean isBroken;
 
         Incoming(SocketSession session, Probes probes) {
             this.session = session;
             this.probes = probes;
+        }
+
+        @Override
+        public void onOpen(WebSocket socket) {
+            opened = socket;
+            socket.request(1);
+        }
+
+        /** Ends the connection on another thread, because a message may have been lost. This needs no heap. */
+        void failed() {
+            isBroken = true;
+            endSoon.run();
+        }
+
+        private void end() {
+            WebSocket socket = opened;
+            if (socket != null) {
+                end(socket);
+            }
         }
 
         @Override
@@ -137,15 +165,20 @@ final class JdkNetwork implements ClientNetwork {
 
         @Override
         public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
-            probes.frameArrived();
-            byte[] part = new byte[data.remaining()];
-            data.get(part);
-            queue.execute(() -> take(socket, part, last));
+            try {
+                probes.frameArrived();
+                byte[] part = new byte[data.remaining()];
+                data.get(part);
+                queue.execute(() -> take(socket, part, last));
+            } catch (Error failure) {
+                failed();
+                Shortage.rethrowOthers(failure);
+            }
             return null;
         }
 
         private void take(WebSocket socket, byte[] part, boolean last) {
-            if (isOver || (long) parts.size() + part.length > session.maxMessageBytes()) {
+            if (isOver || isBroken || (long) parts.size() + part.length > session.maxMessageBytes()) {
                 end(socket);
                 return;
             }
@@ -169,13 +202,18 @@ final class JdkNetwork implements ClientNetwork {
         }
 
         void end(WebSocket socket) {
-            socket.abort();
-            queue.execute(() -> {
-                if (!isOver) {
-                    isOver = true;
-                    session.closed();
-                }
-            });
+            try {
+                socket.abort();
+                queue.execute(() -> {
+                    if (!isOver) {
+                        isOver = true;
+                        session.closed();
+                    }
+                });
+            } catch (Error failure) {
+                Shortage.rethrowOthers(failure);
+                endSoon.later();
+            }
         }
     }
 
@@ -187,12 +225,14 @@ final class JdkNetwork implements ClientNetwork {
         private final AtomicLong queued = new AtomicLong();
 
         /* It owns the future of the last write. */
-        private final SerialQueue queue = SerialQueue.direct();
+        private final SerialQueue queue;
         private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
         Outgoing(WebSocket socket, Incoming incoming) {
             this.socket = socket;
             this.incoming = incoming;
+            incoming.opened = socket;
+            queue = SerialQueue.direct(incoming::failed);
         }
 
         @Override
@@ -207,10 +247,13 @@ final class JdkNetwork implements ClientNetwork {
         }
 
         private void write(int bytes, Supplier<CompletableFuture<WebSocket>> frame) {
+            if (incoming.isBroken) {
+                return;
+            }
             last = last.thenCompose(sent -> frame.get()).whenComplete((sent, failure) -> {
                 queued.addAndGet(-bytes);
                 if (failure != null) {
-                    var unused = CompletableFuture.runAsync(() -> incoming.end(socket));
+                    incoming.failed();
                 }
             });
         }
@@ -226,9 +269,9 @@ final class JdkNetwork implements ClientNetwork {
         }
 
         private void writeClose() {
-            last = last.thenCompose(sent -> socket.sendClose(WebSocket.NORMAL_CLOSURE, ""))
-                    .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
-                    .whenCompleteAsync((sent, failure) -> incoming.end(socket));
+            last = Workers.shared()
+                    .orTimeout(last.thenCompose(sent -> socket.sendClose(WebSocket.NORMAL_CLOSURE, "")), CLOSE_TIMEOUT)
+                    .whenComplete((sent, failure) -> incoming.endSoon.run());
         }
     }
 }

@@ -93,7 +93,7 @@ public class MemoryNetwork implements ClientNetwork {
         final CompletableFuture<SocketSession> server = new CompletableFuture<>();
 
         volatile boolean isBroken;
-        private final Executor queue = SerialQueue.on(threads);
+        private final Executor queue = SerialQueue.on(threads, this::end);
         private boolean isClosed;
 
         Line(SocketSession client) {
@@ -101,13 +101,19 @@ public class MemoryNetwork implements ClientNetwork {
         }
 
         void close() {
-            queue.execute(() -> {
-                if (!isClosed) {
-                    isClosed = true;
+            queue.execute(this::end);
+        }
+
+        /* It also follows a delivery that an Error has ended, since no later message may pass a lost one. */
+        private void end() {
+            if (!isClosed) {
+                isClosed = true;
+                try {
                     server.join().closed();
+                } finally {
                     client.closed();
                 }
-            });
+            }
         }
 
         private void pass(boolean isUp, byte[] message) {

@@ -2,12 +2,10 @@
 package org.crdt4j.spaces.store;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.spaces.threads.ThreadFailure;
 import org.crdt4j.spaces.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public final class Sampler<T> implements AutoCloseable {
 
-    private static final long PAUSE_SECONDS = 2;
+    private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final long OLDEST_CURRENT_MILLIS = 15_000;
 
     /**
@@ -46,10 +44,10 @@ public final class Sampler<T> implements AutoCloseable {
     }
 
     private final Supplier<T> source;
-    private final AtomicBoolean isStarted = new AtomicBoolean();
-    private final CountDownLatch closing = new CountDownLatch(1);
 
-    /* These three are guarded by this. */
+    /* These are guarded by this. */
+    private @Nullable Workers thread;
+    private boolean isClosed;
     private @Nullable T value;
     private long askedAt = System.nanoTime();
     private @Nullable String failure;
@@ -60,23 +58,16 @@ public final class Sampler<T> implements AutoCloseable {
     }
 
     /** Begins to fetch the figures every few seconds, and returns this sampler. A further call has no effect. */
-    public Sampler<T> start() {
-        if (!isStarted.getAndSet(true)) {
-            Workers thread = Workers.unlimited("crdt4j-figures");
-            thread.execute(this::repeat);
-            thread.close();
+    public synchronized Sampler<T> start() {
+        if (thread == null && !isClosed) {
+            Workers pool = new Workers("crdt4j-figures", 1, new ThreadFailure("the figures", "Restart the process"));
+            thread = pool;
+            pool.repeatPaced("fetching", Duration.ZERO, PAUSE, () -> {
+                tryToFetch();
+                return PAUSE.toNanos();
+            });
         }
         return this;
-    }
-
-    private void repeat() {
-        try {
-            do {
-                tryToFetch();
-            } while (!closing.await(PAUSE_SECONDS, TimeUnit.SECONDS));
-        } catch (InterruptedException interruption) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** Fetches the figures on the calling thread. A failure only goes into the sample. */
@@ -118,7 +109,10 @@ public final class Sampler<T> implements AutoCloseable {
 
     /** Stops fetching. It does not wait for a request that is under way. */
     @Override
-    public void close() {
-        closing.countDown();
+    public synchronized void close() {
+        isClosed = true;
+        if (thread != null) {
+            thread.close();
+        }
     }
 }

@@ -49,7 +49,7 @@ public final class Jobs {
         return byName.isEmpty();
     }
 
-    private final class Job implements Runnable {
+    private final class Job implements Resumable {
 
         final String space;
         final Retry handOver = new Retry(() -> executor.execute(this));
@@ -70,10 +70,19 @@ public final class Jobs {
                 work.accept(space);
             } catch (Throwable failure) {
                 tell(failure);
-            } finally {
-                if (goesOn()) {
-                    handOver.run();
-                }
+            }
+            end();
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            tell(failure);
+            end();
+        }
+
+        private void end() {
+            if (goesOn()) {
+                handOver.run();
             }
         }
 

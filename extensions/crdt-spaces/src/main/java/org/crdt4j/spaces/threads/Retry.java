@@ -32,9 +32,7 @@ public final class Retry implements Runnable {
         try {
             step.run();
         } catch (RuntimeException | Error failure) {
-            if (!Shortage.isCauseOf(failure)) {
-                throw failure;
-            }
+            Shortage.rethrowOthers(failure);
             later();
         }
     }

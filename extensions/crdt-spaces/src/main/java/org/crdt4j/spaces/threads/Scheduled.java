@@ -42,7 +42,17 @@ public final class Scheduled {
         this.work = work;
         this.round = round;
         this.nanosAfterFailure = nanosAfterFailure;
-        Runnable run = this::run;
+        Resumable run = new Resumable() {
+            @Override
+            public void run() {
+                runRound();
+            }
+
+            @Override
+            public void failed(Throwable failure) {
+                roundFailed(failure);
+            }
+        };
         handOver = new Retry(() -> pool.execute(run));
         reschedule = new Retry(() -> start(nextNanos));
     }
@@ -55,22 +65,23 @@ public final class Scheduled {
         Timer.SHARED.add(this, Math.min(delayNanos, LONGEST_NANOS));
     }
 
-    void run() {
-        if (isCancelled) {
-            return;
-        }
-        long next;
-        try {
-            next = round.getAsLong();
+    void runRound() {
+        if (!isCancelled) {
+            long next = round.getAsLong();
             failures = 0;
-        } catch (Throwable failure) {
-            next = nanosAfterFailure == NO_MORE && Shortage.isCauseOf(failure)
-                    ? Shortage.pauseNanos(failures)
-                    : nanosAfterFailure;
-            if (failures++ == 0 || failure instanceof Error) {
-                pool.failure.survived(work, failure);
-            }
+            goOnAfter(next);
         }
+    }
+
+    private void roundFailed(Throwable failure) {
+        if (failures == 0 || failure instanceof Error) {
+            pool.failure.survived(work, failure);
+        }
+        long pause = Shortage.pauseNanos(failures++);
+        goOnAfter(nanosAfterFailure == NO_MORE && Shortage.isCauseOf(failure) ? pause : nanosAfterFailure);
+    }
+
+    private void goOnAfter(long next) {
         if (next < 0) {
             cancel();
         } else {

@@ -44,7 +44,7 @@ public final class SerialQueue implements Executor {
     private SerialQueue(@Nullable Executor executor, @Nullable Runnable repair) {
         this.executor = executor;
         this.repair = repair;
-        askForTurn = executor == null ? null : new Retry(() -> executor.execute(this::takeTurn));
+        askForTurn = executor == null ? null : new Retry(() -> executor.execute(new Turn()));
     }
 
     /** Returns a queue that borrows the threads of an executor, which must not refuse tasks. Busy queues take turns there. */
@@ -60,9 +60,19 @@ public final class SerialQueue implements Executor {
         return new SerialQueue(executor, repair);
     }
 
+    /** Like {@link #on(Executor)}, for tasks that start afresh, so that a shortage leaves nothing to repair. */
+    public static SerialQueue afresh(Executor executor) {
+        return new SerialQueue(executor, () -> {});
+    }
+
     /** Returns a queue without an executor. A thread that finds it idle runs its own task, and then those that others have added meanwhile. */
     public static SerialQueue direct() {
         return new SerialQueue(null, null);
+    }
+
+    /** Like {@link #direct()}, with an action that runs at once when an {@link Error} or a shortage has ended a task. It must need no heap. */
+    public static SerialQueue direct(Runnable interrupted) {
+        return new SerialQueue(null, interrupted);
     }
 
     /** Adds a task, and never waits for another thread. */
@@ -90,7 +100,7 @@ public final class SerialQueue implements Executor {
     public void requestRepair() {
         boolean needsTurn;
         synchronized (this) {
-            needsRepair = repair != null;
+            needsRepair = repair != null && executor != null;
             needsTurn = schedule();
         }
         askForTurnIf(needsTurn);
@@ -182,6 +192,24 @@ public final class SerialQueue implements Executor {
         return needsTurn;
     }
 
+    private final class Turn implements Resumable {
+
+        @Override
+        public void run() {
+            takeTurn();
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            Workers.nearest(executor).taskFailed(failure, isToBeRepaired(failure));
+            if (isCurrent()) {
+                endTurn();
+            } else {
+                requestRepair();
+            }
+        }
+    }
+
     private void takeTurn() {
         int count;
         synchronized (this) {
@@ -257,11 +285,14 @@ public final class SerialQueue implements Executor {
     }
 
     private boolean isToBeRepaired(Throwable failure) {
-        boolean isRepaired = repair != null && (failure instanceof Error || Shortage.isCauseOf(failure));
-        if (isRepaired) {
+        if (repair == null || !(failure instanceof Error || Shortage.isCauseOf(failure))) {
+            return false;
+        } else if (executor == null) {
+            repair.run();
+        } else {
             needsRepair = true;
         }
-        return isRepaired;
+        return true;
     }
 
     private synchronized Runnable next() {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.threads;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises a lack of heap or threads, and waits for it to pass. Nothing here needs heap. */
@@ -45,6 +47,51 @@ public final class Shortage {
                 left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
+    }
+
+    /** Runs a step again and again while a shortage ends it. Only a thread of a pool may call this, since any other may be the one that holds the heap. */
+    public static void outlast(Runnable step) {
+        for (int failures = 0; ; failures++) {
+            try {
+                step.run();
+                return;
+            } catch (RuntimeException | Error failure) {
+                rethrowOthers(failure);
+                pause(failures);
+            }
+        }
+    }
+
+    /** Throws an unchecked failure again, unless a shortage has caused it. */
+    public static void rethrowOthers(Throwable failure) {
+        if (isCauseOf(failure)) {
+            return;
+        } else if (failure instanceof Error error) {
+            throw error;
+        }
+        throw (RuntimeException) failure;
+    }
+
+    /**
+     * Runs an action when a future is done. The future would hide a shortage in that action.
+     *
+     * @param interrupted runs if an {@link Error} or a shortage has ended the action; it must need no heap
+     */
+    public static <T extends @Nullable Object> void whenDone(
+            CompletableFuture<T> future,
+            BiConsumer<? super T, ? super @Nullable Throwable> action,
+            Runnable interrupted) {
+        var unused = future.handle((result, thrown) -> {
+            try {
+                action.accept(result, thrown);
+            } catch (RuntimeException | Error failure) {
+                if (failure instanceof Error || isCauseOf(failure)) {
+                    interrupted.run();
+                }
+                rethrowOthers(failure);
+            }
+            return true;
+        });
     }
 
     static long pauseNanos(int earlierFailures) {

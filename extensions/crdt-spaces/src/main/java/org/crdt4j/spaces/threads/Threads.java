@@ -33,9 +33,6 @@ public final class Threads {
     /** Runs the queues of the sessions of a server. */
     public final Executor connections;
 
-    /** The queue of a client's connection. */
-    public final Executor client;
-
     /** Runs the queues of the spaces of a client. */
     public final Executor tracks;
 
@@ -55,6 +52,7 @@ public final class Threads {
     public final ThreadFailure failure;
 
     private final String prefix;
+    private final BiFunction<String, Executor, Executor> choice;
     private final List<Workers> pools = new ArrayList<>();
     private final Workers snapshotPool;
 
@@ -64,13 +62,13 @@ public final class Threads {
      * @param choice returns the executor for a role, given its pool; a simulation has its own
      */
     public Threads(String name, BiFunction<String, Executor, Executor> choice) {
+        this.choice = choice;
         prefix = NAMES + name + "-";
         failure = new ThreadFailure(
                 "the spaces '" + name + "'", "Close the spaces and open them again, or restart the process");
         timer = pool("timer", TIMERS);
         callbacks = choice.apply("callbacks", pool("callbacks", Integer.MAX_VALUE));
         connections = choice.apply("connections", pool("connections", CONNECTIONS));
-        client = choice.apply("client", SerialQueue.on(connections));
         tracks = choice.apply("tracks", pool("tracks", TRACKS));
         readers = choice.apply("reader", untilClosed(pool("reader", READERS)));
         expiry = untilClosed(pool("expiry", Integer.MAX_VALUE));
@@ -87,9 +85,14 @@ public final class Threads {
     private Executor untilClosed(Workers pool) {
         return task -> {
             if (!timer.isClosed()) {
-                pool.execute(task);
+                pool.executeAfresh(task);
             }
         };
+    }
+
+    /** Returns the executor for the steps of a client's connection, given its queue. */
+    public Executor ofClient(SerialQueue queue) {
+        return choice.apply("client", queue);
     }
 
     public void startWriter(Runnable task) {

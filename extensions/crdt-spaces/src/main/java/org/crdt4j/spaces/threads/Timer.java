@@ -108,25 +108,27 @@ final class Timer implements Runnable {
         }
     }
 
+    /* The handler is in a frame of its own, for the reason that Resumable gives. */
     @Override
     public void run() {
-        for (boolean goesOn = true; goesOn; ) {
+        while (true) {
             try {
-                handOverDueTasks();
-                repeatRetries();
-                long nanos = nanosToWait();
-                goesOn = nanos >= 0;
-                boolean unused = Thread.interrupted(); // it would end each wait at once
-                LockSupport.parkNanos(nanos);
+                serve();
+                return;
             } catch (Throwable failure) {
                 Shortage.pause(0);
             }
         }
     }
 
-    private void handOverDueTasks() {
-        for (Scheduled task = takeDue(); task != null; task = takeDue()) {
-            task.handOver.run();
+    private void serve() {
+        for (long nanos = 0; nanos >= 0; nanos = nanosToWait()) {
+            boolean unused = Thread.interrupted(); // it would end each wait at once
+            LockSupport.parkNanos(nanos);
+            for (Scheduled task = takeDue(); task != null; task = takeDue()) {
+                task.handOver.run();
+            }
+            repeatRetries();
         }
     }
 
@@ -143,7 +145,11 @@ final class Timer implements Runnable {
         Retry retry = takeRetries();
         while (retry != null) {
             Retry next = unlink(retry);
-            Workers.shared().runLogged(retry);
+            try {
+                retry.run();
+            } catch (Throwable failure) {
+                Workers.shared().taskFailed(failure, false);
+            }
             retry = next;
         }
     }

@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.threads;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +22,22 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
 public final class Waiters<K, T extends @Nullable Object> {
 
+    private static final class Waiter<K, T extends @Nullable Object> {
+        final K key;
+        final CompletableFuture<T> future;
+
+        /* whether a thread is handing its outcome to an executor */
+        volatile boolean isTaken;
+
+        Waiter(K key, CompletableFuture<T> future) {
+            this.key = key;
+            this.future = future;
+        }
+    }
+
     /* Most lists are empty most of the time, and then have no map. */
     @GuardedBy("this")
-    private @Nullable Map<CompletableFuture<T>, K> waiting;
+    private @Nullable Map<CompletableFuture<T>, Waiter<K, T>> waiting;
 
     /** Cancels a future that only serves another one as soon as that one is done, so that a wait which was given up is forgotten everywhere. */
     public static void passCancellation(CompletableFuture<?> from, CompletableFuture<?> to) {
@@ -36,18 +50,18 @@ public final class Waiters<K, T extends @Nullable Object> {
     public void add(K key, CompletableFuture<T> future) {
         synchronized (this) {
             waiting = waiting == null ? new LinkedHashMap<>(2) : waiting;
-            waiting.put(future, key);
+            waiting.put(future, new Waiter<>(key, future));
         }
         var unused = future.handle((result, failure) -> remove(future));
     }
 
     /** Takes a future out, and returns whether it was waiting. The caller then has to complete it. */
     public synchronized boolean remove(CompletableFuture<?> future) {
-        boolean wasWaiting = waiting != null && waiting.remove(future) != null;
+        Waiter<K, T> waiter = waiting == null ? null : waiting.remove(future);
         if (waiting != null && waiting.isEmpty()) {
             waiting = null;
         }
-        return wasWaiting;
+        return waiter != null && !waiter.isTaken;
     }
 
     public synchronized boolean isEmpty() {
@@ -58,33 +72,63 @@ public final class Waiters<K, T extends @Nullable Object> {
     public synchronized List<K> keys(Predicate<? super K> condition) {
         return waiting == null
                 ? List.of()
-                : waiting.values().stream().filter(condition).toList();
+                : select(condition).stream().map(waiter -> waiter.key).toList();
     }
 
-    /** Takes the futures out whose keys meet a condition, and completes each in a task of its own, since that runs code of the application. */
+    /**
+     * Takes the futures out whose keys meet a condition, and completes each in a task of its own, since that runs code of the application. If
+     * this lacks heap, the futures that have no task yet go on waiting, so the call can be repeated.
+     */
     public void complete(Predicate<? super K> condition, T result, Executor executor) {
-        take(condition).forEach((future, key) -> executor.execute(() -> future.complete(result)));
+        end(condition, waiter -> () -> waiter.future.complete(result), executor);
     }
 
     /** Like {@link #complete}, with a failure for each key. */
     public void fail(Predicate<? super K> condition, Function<? super K, Throwable> failures, Executor executor) {
-        take(condition).forEach((future, key) -> {
-            Throwable failure = failures.apply(key);
-            executor.execute(() -> future.completeExceptionally(failure));
-        });
+        end(
+                condition,
+                waiter -> {
+                    Throwable failure = failures.apply(waiter.key);
+                    return () -> waiter.future.completeExceptionally(failure);
+                },
+                executor);
     }
 
-    private synchronized Map<CompletableFuture<T>, K> take(Predicate<? super K> condition) {
-        if (waiting == null) {
-            return Map.of();
-        }
-        Map<CompletableFuture<T>, K> taken = new LinkedHashMap<>();
-        waiting.forEach((future, key) -> {
-            if (condition.test(key)) {
-                taken.put(future, key);
+    private void end(Predicate<? super K> condition, Function<Waiter<K, T>, Runnable> outcomes, Executor executor) {
+        List<Waiter<K, T>> taken = take(condition);
+        int next = 0;
+        try {
+            for (; next < taken.size(); next++) {
+                Runnable outcome = outcomes.apply(taken.get(next));
+                executor.execute(() -> Shortage.outlast(outcome));
+                boolean unused = remove(taken.get(next).future);
             }
-        });
-        taken.keySet().forEach(this::remove);
+        } finally {
+            for (; next < taken.size(); next++) {
+                taken.get(next).isTaken = false;
+            }
+        }
+    }
+
+    private synchronized List<Waiter<K, T>> take(Predicate<? super K> condition) {
+        List<Waiter<K, T>> taken = select(condition);
+        for (int index = 0; index < taken.size(); index++) {
+            taken.get(index).isTaken = true;
+        }
         return taken;
+    }
+
+    @GuardedBy("this")
+    private List<Waiter<K, T>> select(Predicate<? super K> condition) {
+        if (waiting == null) {
+            return List.of();
+        }
+        List<Waiter<K, T>> selected = new ArrayList<>();
+        for (Waiter<K, T> waiter : waiting.values()) {
+            if (!waiter.isTaken && condition.test(waiter.key)) {
+                selected.add(waiter);
+            }
+        }
+        return selected;
     }
 }

@@ -137,6 +137,24 @@ public final class Workers implements Executor {
         startThreadIf(needsNewThread);
     }
 
+    /** Like {@link #execute}, for work that starts afresh the next time. What it throws is {@linkplain ThreadFailure#survived survived}. */
+    public void executeAfresh(Runnable task) {
+        execute(
+                task instanceof Resumable
+                        ? task
+                        : new Resumable() {
+                            @Override
+                            public void run() {
+                                task.run();
+                            }
+
+                            @Override
+                            public void failed(Throwable thrown) {
+                                taskFailed(thrown, true);
+                            }
+                        });
+    }
+
     /**
      * Runs a long loop until it returns. If it throws, that is {@linkplain ThreadFailure#survived survived}, and it is called again after a pause.
      * Closing the pool does not end it, but from then on only a shortage leads to another call.
@@ -363,6 +381,9 @@ public final class Workers implements Executor {
         /* Only this thread writes it, under the lock. */
         long taskNumber;
 
+        @Nullable
+        Runnable current;
+
         Worker() {
             super(name);
         }
@@ -377,8 +398,33 @@ public final class Workers implements Executor {
 
         @Override
         public void run() {
-            while (runNext()) {
-                boolean unused = Thread.interrupted(); // an interruption was meant for the task
+            while (true) {
+                try {
+                    runTasks();
+                    return;
+                } catch (Throwable thrown) {
+                    resumeAfter(thrown);
+                }
+            }
+        }
+
+        private void runTasks() {
+            do {
+                boolean unused = Thread.interrupted(); // an interruption was meant for the last task
+            } while (runNext());
+        }
+
+        private void resumeAfter(Throwable thrown) {
+            Runnable task = current;
+            current = null;
+            try {
+                if (task instanceof Resumable resumable) {
+                    resumable.failed(thrown);
+                } else {
+                    taskFailed(thrown, false);
+                }
+            } catch (Throwable again) {
+                taskFailed(again, false);
             }
         }
 
@@ -405,7 +451,9 @@ public final class Workers implements Executor {
                 return awaitCall();
             }
             startThreadIf(needsNewThread);
-            runLogged(task);
+            current = task;
+            task.run();
+            current = null;
             return true;
         }
 
@@ -518,15 +566,6 @@ public final class Workers implements Executor {
             failure.survived(anyTask, thrown);
         } else {
             failure.escaped(anyTask, thrown);
-        }
-    }
-
-    /** Runs a task whose failure must not keep later tasks from running. */
-    void runLogged(Runnable task) {
-        try {
-            task.run();
-        } catch (Throwable thrown) {
-            taskFailed(thrown, false);
         }
     }
 }

@@ -3,6 +3,7 @@ package org.crdt4j.spaces.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.crdt4j.spaces.threads.ThreadFailure;
 import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ final class DiagnosticsTest {
 
     @Test
     void outage_isLogged_howeverManyOtherFailuresCameBefore() {
-        Diagnostics diagnostics = new Diagnostics();
+        Diagnostics diagnostics = new Diagnostics(new ThreadFailure("the test", "Run it again"));
         try (CapturedLog log = new CapturedLog("org.crdt4j.spaces")) {
             for (int poll = 0; poll < 300; poll++) {
                 diagnostics.failed("the store cannot be polled now", new IllegalStateException());

@@ -13,7 +13,7 @@ public final class ScheduledTasks {
         for (Scheduled task : pool.scheduled()) {
             if (task.dueAt - System.nanoTime() > time.toNanos()) {
                 Timer.SHARED.remove(task);
-                task.run();
+                task.runRound();
             }
         }
     }

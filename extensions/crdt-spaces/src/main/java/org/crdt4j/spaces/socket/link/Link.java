@@ -31,6 +31,8 @@ public final class Link implements SocketConnection {
     static final int FLUSH_SECONDS = 5;
     static final long MAX_QUEUED_BYTES = 64 << 20;
 
+    static final int FAILED = 1011;
+
     private static final int NOT_BINARY = 1003;
     private static final int MAX_REASON_BYTES = 120;
     private static final int SLOWEST_BYTES_A_SECOND = 8 << 10;
@@ -46,7 +48,12 @@ public final class Link implements SocketConnection {
     private final AtomicReference<@Nullable CloseReason> closeReason = new AtomicReference<>();
     private volatile boolean hasHeard;
 
-    private final SerialQueue queue = SerialQueue.direct();
+    /* whether a message may have been lost in either direction, so that no later one may pass */
+    private volatile boolean isBroken;
+
+    private final Runnable afterWrite = this::afterWrite;
+    private final Runnable afterLoss = () -> end(GOING_AWAY, "the connection is lost");
+    private final SerialQueue queue = SerialQueue.direct(this::failed);
     private final Queue<byte[]> unwritten = new ArrayDeque<>(2);
     private long unwrittenBytes;
 
@@ -58,6 +65,7 @@ public final class Link implements SocketConnection {
 
     private boolean endsWhenWritten;
     private boolean isEnded;
+    private boolean isReceiverEnded;
     private int secondsWriting;
     private int secondsSilent;
     private int secondsClosing;
@@ -71,14 +79,22 @@ public final class Link implements SocketConnection {
 
     /** Starts the session. */
     public void open(Handshake handshake) {
-        receiver.open(endpoint, handshake);
+        try {
+            receiver.open(endpoint, handshake);
+        } catch (Error failure) {
+            failed(failure);
+        }
     }
 
     /** Takes a part of a binary message, and returns when the web server may read the next one. */
     public void receive(ByteBuffer part, boolean last) {
-        CompletableFuture<Void> taken = new CompletableFuture<>();
-        receiver.receive(new Receiver.Part(part, last, true, () -> taken.complete(null)));
-        taken.join();
+        try {
+            CompletableFuture<Void> taken = new CompletableFuture<>();
+            receiver.receive(new Receiver.Part(part, last, true, () -> taken.complete(null)));
+            taken.join();
+        } catch (Error failure) {
+            failed(failure);
+        }
     }
 
     /**
@@ -87,7 +103,25 @@ public final class Link implements SocketConnection {
      * @param next asks the wire for the next part; the buffer is in use until then
      */
     public void receive(ByteBuffer part, boolean last, Runnable next) {
-        receiver.receive(new Receiver.Part(part, last, false, next));
+        try {
+            receiver.receive(new Receiver.Part(part, last, false, next));
+        } catch (Error failure) {
+            failed(failure);
+        }
+    }
+
+    /**
+     * Notes that a message may have been lost. No further one is read or written, and the socket is closed within a second, so that the peer
+     * synchronises afresh. This needs no heap.
+     */
+    public void failed() {
+        isBroken = true;
+    }
+
+    /** Like {@link #failed()}, and logs or reports the cause. */
+    public void failed(Throwable failure) {
+        failed();
+        links.survived(failure);
     }
 
     /** Takes a part of a text message. */
@@ -105,28 +139,42 @@ public final class Link implements SocketConnection {
     }
 
     boolean isClosing() {
-        return closeReason.get() != null;
+        return isBroken || closeReason.get() != null;
     }
 
     @Override
     public void send(byte[] message) {
         if (!isClosing()) {
-            queuedBytes.addAndGet(message.length);
-            queue.execute(() -> add(message));
+            try {
+                queuedBytes.addAndGet(message.length);
+                queue.execute(() -> add(message));
+            } catch (Error failure) {
+                failed(failure);
+            }
+        }
+    }
+
+    /* Some steps are fields, since a lambda would need heap before this handler. */
+    private void execute(Runnable step) {
+        try {
+            queue.execute(step);
+        } catch (Error failure) {
+            failed(failure);
         }
     }
 
     /* If calls overlap, the first one that ends lets writing go on. */
     @Override
     public void sendTogether(Runnable sending) {
-        queue.execute(() -> isCollecting = true);
+        Runnable last = () -> {
+            isCollecting = false;
+            writeNext();
+        };
+        execute(() -> isCollecting = true);
         try {
             sending.run();
         } finally {
-            queue.execute(() -> {
-                isCollecting = false;
-                writeNext();
-            });
+            execute(last);
         }
     }
 
@@ -150,16 +198,18 @@ public final class Link implements SocketConnection {
 
     /** Notes that the wire has taken the last message. */
     public void written() {
-        queue.execute(() -> {
-            queuedBytes.addAndGet(-Math.max(0, inFlight));
-            inFlight = -1;
-            secondsWriting = 0;
-            writeNext();
-        });
+        execute(afterWrite);
+    }
+
+    private void afterWrite() {
+        queuedBytes.addAndGet(-Math.max(0, inFlight));
+        inFlight = -1;
+        secondsWriting = 0;
+        writeNext();
     }
 
     private void writeNext() {
-        if (inFlight >= 0 || isCollecting) {
+        if (inFlight >= 0 || isCollecting || isBroken) {
             return;
         }
         byte[] next = unwritten.poll();
@@ -183,6 +233,14 @@ public final class Link implements SocketConnection {
 
     @Override
     public void close(int code, String reason) {
+        try {
+            closeWhenWritten(code, reason);
+        } catch (Error failure) {
+            failed(failure);
+        }
+    }
+
+    private void closeWhenWritten(int code, String reason) {
         ByteBuffer cut = ByteBuffer.allocate(MAX_REASON_BYTES);
         StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(reason), cut, true);
         closeReason.compareAndSet(
@@ -201,7 +259,7 @@ public final class Link implements SocketConnection {
 
     /** Notes that the socket has closed or failed. */
     public void lost() {
-        queue.execute(() -> end(GOING_AWAY, "the connection is lost"));
+        execute(afterLoss);
     }
 
     void secondPassed() {
@@ -217,7 +275,9 @@ public final class Link implements SocketConnection {
         if (secondsWriting > 1) {
             secondsSilent = 0;
         }
-        if (secondsSilent >= SILENT_SECONDS
+        if (isBroken) {
+            end(FAILED, "the server failed");
+        } else if (secondsSilent >= SILENT_SECONDS
                 || secondsWriting > SILENT_SECONDS + inFlight / SLOWEST_BYTES_A_SECOND
                 || secondsClosing > FLUSH_SECONDS) {
             end(GOING_AWAY, "the client does not answer");
@@ -231,6 +291,8 @@ public final class Link implements SocketConnection {
             wire.ping();
         } catch (IOException | RuntimeException broken) {
             lost();
+        } catch (Error failure) {
+            failed(failure);
         }
     }
 
@@ -245,7 +307,10 @@ public final class Link implements SocketConnection {
             queuedBytes.addAndGet(-unwrittenBytes);
             unwrittenBytes = 0;
             unwritten.clear();
+        }
+        if (!isReceiverEnded) {
             receiver.end(this::closeWire);
+            isReceiverEnded = true;
         }
     }
 

@@ -36,7 +36,10 @@ public final class Links implements AutoCloseable {
     /** Runs what may block or call a session. */
     final Executor executor;
 
-    final ThreadFailure failure;
+    private final ThreadFailure failure;
+
+    /* a field, since the first use of a literal needs heap */
+    private final String work;
 
     /**
      * A quick message is handled on the thread that has read it, which saves a change of threads. A listener may block that thread, so only a few
@@ -70,6 +73,7 @@ public final class Links implements AutoCloseable {
 
     private Links(SocketEndpoint endpoint, Executor executor, long incompleteBytes, ThreadFailure failure) {
         this.failure = failure;
+        work = "serving a socket";
         this.endpoint = endpoint;
         this.executor = executor;
         this.freeBytes = new AtomicLong(incompleteBytes);
@@ -107,11 +111,17 @@ public final class Links implements AutoCloseable {
         return link;
     }
 
+    void survived(Throwable thrown) {
+        failure.survived(work, thrown);
+    }
+
     void tick() {
         try {
             endpoint.tick();
-        } catch (RuntimeException | Error failure) { // the timer must outlive it
-            LOG.log(Level.WARNING, "the periodic work of an endpoint failed", failure);
+        } catch (RuntimeException thrown) { // the links must still be checked
+            LOG.log(Level.WARNING, "the periodic work of an endpoint failed", thrown);
+        } catch (Error thrown) {
+            survived(thrown);
         }
         if (++ticks % TICKS_A_SECOND == 0) {
             open.forEach(Link::secondPassed);

@@ -9,6 +9,7 @@ import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** The receiving side of a link. It assembles messages, and makes all calls of the session. Thread-safe; its queue owns the state. */
@@ -19,7 +20,6 @@ final class Receiver {
 
     private static final int OVERHEAD_OF_A_MESSAGE = 200;
     private static final int TOO_LARGE = 1009;
-    private static final int FAILED = 1011;
 
     /**
      * A part of a message.
@@ -34,7 +34,11 @@ final class Receiver {
     private final SerialQueue queue;
     private final Assembly assembly;
     private @Nullable SocketSession session;
+    private @Nullable QueuedSession unclosed;
     private long unhandledBytes;
+
+    /* null until the link ends */
+    private volatile @Nullable Runnable closeWire;
 
     /* The threads that read text or stop the server read this. It stays set while the session ends. */
     private volatile @Nullable QueuedSession queuedSession;
@@ -45,7 +49,7 @@ final class Receiver {
     Receiver(Links links, Link link) {
         this.links = links;
         this.link = link;
-        queue = SerialQueue.on(links.executor);
+        queue = SerialQueue.on(links.executor, this::repair);
         assembly = new Assembly(links);
     }
 
@@ -53,6 +57,7 @@ final class Receiver {
         queue.runAndWait(() -> callSession(() -> {
             session = endpoint.open(handshake, link);
             queuedSession = session instanceof QueuedSession queued ? queued : null;
+            unclosed = queuedSession;
         }));
     }
 
@@ -155,13 +160,21 @@ final class Receiver {
         long bytes = (long) message.length + OVERHEAD_OF_A_MESSAGE;
         int reserved = assembly.detach();
         unhandledBytes += bytes;
-        var unused = handled.whenComplete((done, failure) -> {
-            links.release(reserved);
-            if (failure != null) {
-                fail(failure);
-            }
-            queue.executeHereIfIdle(() -> handled(bytes));
-        });
+        try {
+            Shortage.whenDone(
+                    handled,
+                    (done, failure) -> {
+                        links.release(reserved);
+                        if (failure != null) {
+                            fail(failure);
+                        }
+                        queue.executeHereIfIdle(() -> handled(bytes));
+                    },
+                    link::failed);
+        } catch (Error failure) {
+            links.release(Shortage.isCauseOf(failure) ? reserved : 0);
+            throw failure;
+        }
     }
 
     /* This may run within a queue of the session, so the paused part is left to another thread. */
@@ -203,28 +216,50 @@ final class Receiver {
     }
 
     private void fail(Throwable failure) {
-        link.close(FAILED, "the server failed");
+        if (Shortage.isCauseOf(failure)) {
+            link.failed(failure);
+            return;
+        }
+        link.close(Link.FAILED, "the server failed");
         Links.LOG.log(Level.WARNING, "a session failed; its socket is closed", failure);
+        if (failure instanceof Error) {
+            links.survived(failure);
+        }
     }
 
     /** Ends the session and then closes the wire. That happens on another thread, since the caller may be the session. */
-    void end(Runnable closeWire) {
-        queue.execute(() -> {
-            SocketSession ending = session;
-            session = null;
-            assembly.clear();
+    void end(Runnable closing) {
+        closeWire = closing;
+        queue.execute(this::finish);
+    }
+
+    private void repair() {
+        link.failed();
+        finish();
+    }
+
+    /* After a shortage this runs again. A session of the application hears of its end only once. */
+    private void finish() {
+        Runnable closing = closeWire;
+        if (closing == null) {
+            return;
+        }
+        SocketSession ending = session;
+        session = null;
+        assembly.clear();
+        CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
+        try {
             resume();
-            CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
-            try {
-                if (ending instanceof QueuedSession queued) {
-                    ended = queued.enqueueClose();
-                } else if (ending != null) {
-                    ApplicationCode.run(ending::closed);
-                }
-            } finally {
-                closeWire.run();
-                var unused = ended.whenComplete((done, failure) -> links.ended(link));
+            if (unclosed != null) {
+                ended = unclosed.enqueueClose();
+                unclosed = null;
+            } else if (ending != null) {
+                ApplicationCode.run(ending::closed);
             }
-        });
+        } finally {
+            closing.run();
+            var unused = ended.whenComplete((done, failure) -> links.ended(link));
+        }
+        closeWire = null;
     }
 }
