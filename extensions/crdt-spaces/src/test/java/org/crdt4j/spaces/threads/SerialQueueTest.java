@@ -94,7 +94,7 @@ final class SerialQueueTest {
 
     @Test
     void tasksOfManyThreadsNeverOverlap() {
-        Workers workers = Workers.unlimited("test");
+        Workers workers = Workers.unlimited("test", ThreadFailure.UNOWNED);
         for (SerialQueue shared : List.of(SerialQueue.on(workers), SerialQueue.direct())) {
             int[] count = {0};
             Stream.<Consumer<Runnable>>of(shared::execute, shared::executeHereIfIdle, shared::runAndWait)

@@ -16,7 +16,7 @@ final class WorkersTest {
 
     @Test
     void tasksInTheApplicationDoNotCount_andTheLimitHoldsWhenTheyReturn() throws Exception {
-        Workers workers = new Workers("test", 2);
+        Workers workers = new Workers("test", 2, ThreadFailure.UNOWNED);
         CompletableFuture<Void> mayReturn = new CompletableFuture<>();
         CountDownLatch blocked = new CountDownLatch(50);
         AtomicInteger running = new AtomicInteger();
@@ -46,7 +46,7 @@ final class WorkersTest {
 
     @Test
     void aClosedPoolStillRunsTasks() throws Exception {
-        Workers workers = Workers.unlimited("test");
+        Workers workers = Workers.unlimited("test", ThreadFailure.UNOWNED);
         workers.close();
         assertEquals(
                 "test",

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.spaces.socket.Handshake;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.Test;
 /** Links on virtual time, with wires that take a message only when the test says so. */
 final class LinkTest {
     private static final int LIMIT = 1 << 20;
+
+    /* the size of a message for which neither a wire nor a session has heap */
+    private static final int TOO_MUCH = 77;
 
     private final Queue<Runnable> later = new ArrayDeque<>();
     private final List<String> sessions = new ArrayList<>();
@@ -37,6 +41,9 @@ final class LinkTest {
 
         @Override
         public void write(byte[] message) {
+            if (message.length == TOO_MUCH) {
+                throw new OutOfMemoryError("Java heap space");
+            }
             saw.add(message.length + " bytes");
         }
 
@@ -110,6 +117,9 @@ final class LinkTest {
 
             @Override
             public void receive(byte[] message) {
+                if (message.length == TOO_MUCH) {
+                    throw new OutOfMemoryError("Java heap space");
+                }
                 sessions.add(name + " sent " + message.length);
             }
 
@@ -129,6 +139,29 @@ final class LinkTest {
                 links.tick();
             }
         }
+    }
+
+    @Test
+    void afterAWriteWithoutHeap_noLaterMessageIsWritten_andTheSocketIsClosed() {
+        Client ann = new Client("ann");
+        ann.link.send(new byte[TOO_MUCH]);
+        ann.link.written();
+        ann.link.send(new byte[2]);
+        pass(1);
+        assertEquals(List.of("close 1011"), ann.saw);
+        assertEquals(List.of("ann closed"), sessions);
+        assertEquals(Optional.empty(), links.threadFailure());
+    }
+
+    @Test
+    void afterAMessageWithoutHeap_noLaterOneIsHandled_andTheSocketIsClosed() {
+        Client ann = new Client("ann");
+        ann.link.receive(ByteBuffer.allocate(TOO_MUCH), true);
+        ann.link.receive(ByteBuffer.allocate(2), true);
+        pass(1);
+        assertEquals(List.of("close 1011"), ann.saw);
+        assertEquals(List.of("ann closed"), sessions);
+        assertEquals(Optional.empty(), links.threadFailure());
     }
 
     @Test
