@@ -27,6 +27,9 @@ final class Draw {
     /** Whether processes are closed during mishaps and failovers. {@code -Dcrdt4j.without=SHUTDOWN} leaves that out. */
     final boolean hasShutdowns;
 
+    /** Whether users set the dates of their devices back for some changes. {@code -Dcrdt4j.without=DATES} leaves that out. */
+    final boolean hasDates;
+
     private final Set<Feature> features = EnumSet.of(Feature.UPKEEP);
 
     Draw(long seed) {
@@ -48,6 +51,7 @@ final class Draw {
         int count = failovers.nextInt(100) < 40 && !without.contains("FAILOVER") ? 1 + failovers.nextInt(3) : 0;
         failoverSteps = failovers.ints(count, 0, OutcomeStory.STEPS).boxed().toList();
         hasShutdowns = mayHaveShutdowns && random("shutdowns").nextInt(100) < 60 && !without.contains("SHUTDOWN");
+        hasDates = random("dates").nextInt(100) < 30 && !without.contains("DATES");
         String names = System.getProperty("crdt4j.places", ".*");
         List<List<Place<?>>> groups = Places.groups().stream()
                 .map(group -> group.stream()
@@ -106,7 +110,7 @@ final class Draw {
 
     @Override
     public String toString() {
-        return "seed " + seed + " has " + features + (hasShutdowns ? ", shutdowns" : "") + ", failovers at "
-                + failoverSteps + " and the places " + places;
+        return "seed " + seed + " has " + features + (hasShutdowns ? ", shutdowns" : "") + (hasDates ? ", dates" : "")
+                + ", failovers at " + failoverSteps + " and the places " + places;
     }
 }

@@ -3,6 +3,7 @@ package org.crdt4j.spaces.simulation;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,7 @@ final class OutcomeStory implements AutoCloseable {
     private final Author staff;
     private final Place<?> probes = Places.probes();
     private final List<String> steps = new ArrayList<>();
+    private final Set<Run> synchronised = new HashSet<>();
 
     /* the moments to which the database can go back */
     private final List<Long> backups = new ArrayList<>();
@@ -152,7 +154,9 @@ final class OutcomeStory implements AutoCloseable {
         World.Device device = world.devices.get(random.nextBoolean() ? 0 : random.nextInt(world.devices.size()));
         World.Server server = world.servers.get(random.nextInt(world.servers.size()));
         int choice = random.nextInt(20);
-        if (choice < 12) {
+        if (choice < 5 && draw.hasDates && hasHeardItsServer(device)) {
+            changeAtAnEarlierDate(device, random);
+        } else if (choice < 12) {
             change(device, random);
         } else if (choice == 12 && !office.lacksDefaults()) {
             change(server, random);
@@ -168,6 +172,28 @@ final class OutcomeStory implements AutoCloseable {
             if (draw.hasShutdowns && shutdowns.nextInt(4) == 0) {
                 shutDown(device, server, shutdowns);
             }
+        }
+    }
+
+    private boolean hasHeardItsServer(World.Device device) {
+        if (device.isSignedIn && device.run.space(SPACE).sync().status().state() == SyncStatus.State.STORED) {
+            synchronised.add(device.run);
+        }
+        return synchronised.contains(device.run);
+    }
+
+    /*
+     * Only this change of the date leaves the outcomes of single changes as they are. After any other, a device may date its writes again and
+     * send them as one state, which the ledger does not describe. The class Story has those.
+     */
+    private void changeAtAnEarlierDate(World.Device device, SplittableRandom random) {
+        note(device.name + " sets the date back for one change");
+        world.count(device.isOffline ? "dates set offline" : "dates set online");
+        device.skew = Duration.ofDays(-400);
+        try {
+            change(device, random);
+        } finally {
+            device.skew = Duration.ZERO;
         }
     }
 
