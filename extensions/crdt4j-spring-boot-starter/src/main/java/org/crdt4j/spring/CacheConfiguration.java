@@ -46,7 +46,8 @@ class CacheConfiguration {
             ObjectProvider<Replica> replicas,
             ObjectProvider<Spaces> spaces,
             ConfigurableListableBeanFactory beans,
-            Environment environment) {
+            Environment environment,
+            ThreadFailures failures) {
         if (!ClassUtils.isPresent(
                 "com.github.benmanes.caffeine.cache.Caffeine", getClass().getClassLoader())) {
             throw new IllegalStateException(
@@ -71,6 +72,7 @@ class CacheConfiguration {
                 settings.timesIn(environment),
                 settings.nonTransactional(),
                 carrier -> new NodesHaveData(carrier, beans));
+        failures.watch(ThreadFailures.Part.CACHE, manager::threadFailure);
         Binder.get(environment)
                 .bind("spring.cache.cache-names", Bindable.listOf(String.class))
                 .ifBound(names -> names.forEach(manager::getCache));

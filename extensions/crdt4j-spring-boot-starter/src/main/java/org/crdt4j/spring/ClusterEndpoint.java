@@ -24,7 +24,7 @@ import org.springframework.lang.Nullable;
  * every version of Jackson writes in the same way. Thread-safe.
  */
 @WebEndpoint(id = ClusterEndpoint.ID, defaultAccess = Access.READ_ONLY)
-class ClusterEndpoint {
+class ClusterEndpoint implements AutoCloseable {
 
     static final String ID = "crdt4j";
 
@@ -87,6 +87,15 @@ class ClusterEndpoint {
         } catch (IllegalArgumentException | IllegalStateException refused) {
             return refusal(CONFLICT, String.valueOf(refused.getMessage()));
         }
+    }
+
+    Optional<String> threadFailure() {
+        return measurements.threadFailure();
+    }
+
+    @Override
+    public void close() {
+        measurements.close();
     }
 
     private static WebEndpointResponse<Map<String, Object>> refusal(int status, String reason) {

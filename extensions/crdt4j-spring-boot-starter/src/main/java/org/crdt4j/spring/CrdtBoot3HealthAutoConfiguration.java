@@ -46,14 +46,17 @@ class CrdtBoot3HealthAutoConfiguration {
     /* Spring creates a factory early, to learn its type, so it must not need the replica yet. */
     @Bean
     @ConditionalOnBean(Replica.class)
-    static Indicator crdt4jHealthIndicator(ObjectProvider<Replica> replica, ObjectProvider<GossipNode> node) {
-        return new Indicator(() -> HealthReport.of(replica.getObject(), node.getIfAvailable()));
+    static Indicator crdt4jHealthIndicator(
+            ObjectProvider<Replica> replica, ObjectProvider<GossipNode> node, ObjectProvider<ThreadFailures> failures) {
+        return new Indicator(() -> HealthReport.of(
+                replica.getObject(), node.getIfAvailable(), failures.getIfAvailable(ThreadFailures::new)));
     }
 
     @Bean
     @ConditionalOnBean(Spaces.class)
-    static Indicator crdt4jSpacesHealthIndicator(ObjectProvider<Spaces> spaces) {
-        return new Indicator(() -> HealthReport.of(spaces.getObject()));
+    static Indicator crdt4jSpacesHealthIndicator(
+            ObjectProvider<Spaces> spaces, ObjectProvider<ThreadFailures> failures) {
+        return new Indicator(() -> HealthReport.of(spaces.getObject(), failures.getIfAvailable(ThreadFailures::new)));
     }
 
     @Bean

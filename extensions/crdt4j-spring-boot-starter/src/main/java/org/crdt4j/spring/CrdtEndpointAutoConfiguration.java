@@ -53,11 +53,17 @@ class CrdtEndpointAutoConfiguration {
     @ConditionalOnAvailableEndpoint
     @Conditional(IdIsFree.class)
     ClusterEndpoint crdt4jStarterEndpoint(
-            Replica replica, ObjectProvider<GossipNode> nodes, ObjectProvider<LastLink> lastLink, Settings settings) {
-        return new ClusterEndpoint(
+            Replica replica,
+            ObjectProvider<GossipNode> nodes,
+            ObjectProvider<LastLink> lastLink,
+            Settings settings,
+            ObjectProvider<ThreadFailures> failures) {
+        ClusterEndpoint endpoint = new ClusterEndpoint(
                 replica,
                 () -> nodes.stream().filter(node -> node.replica() == replica).findFirst(),
                 lastLink.getIfAvailable(LastLink::new),
                 settings.showNames());
+        failures.ifAvailable(all -> all.watch(ThreadFailures.Part.ACTUATOR, endpoint::threadFailure));
+        return endpoint;
     }
 }

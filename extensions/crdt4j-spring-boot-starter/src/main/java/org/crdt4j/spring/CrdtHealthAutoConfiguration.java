@@ -21,14 +21,16 @@ class CrdtHealthAutoConfiguration {
 
     @Bean
     @ConditionalOnBean(Replica.class)
-    HealthIndicator crdt4jHealthIndicator(Replica replica, ObjectProvider<GossipNode> node) {
-        return () -> health(HealthReport.of(replica, node.getIfAvailable()));
+    HealthIndicator crdt4jHealthIndicator(
+            Replica replica, ObjectProvider<GossipNode> node, ObjectProvider<ThreadFailures> failures) {
+        return () ->
+                health(HealthReport.of(replica, node.getIfAvailable(), failures.getIfAvailable(ThreadFailures::new)));
     }
 
     @Bean
     @ConditionalOnBean(Spaces.class)
-    HealthIndicator crdt4jSpacesHealthIndicator(Spaces spaces) {
-        return () -> health(HealthReport.of(spaces));
+    HealthIndicator crdt4jSpacesHealthIndicator(Spaces spaces, ObjectProvider<ThreadFailures> failures) {
+        return () -> health(HealthReport.of(spaces, failures.getIfAvailable(ThreadFailures::new)));
     }
 
     @Bean

@@ -70,6 +70,12 @@ class CrdtMetricsAutoConfiguration {
         };
     }
 
+    @Bean
+    @ConditionalOnBean(ThreadFailures.class)
+    MeterBinder crdt4jThreadMetrics(ThreadFailures failures) {
+        return new ThreadMeters(failures);
+    }
+
     /* The classes of editors are optional, so no signature here may name them. */
     @Bean
     @ConditionalOnBean(type = "org.crdt4j.yjs.endpoint.YEditors")

@@ -2,13 +2,12 @@
 package org.crdt4j.spring;
 
 import java.security.Principal;
-import java.util.List;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.servlet.SocketServlet;
-import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.sync.UploadRule;
+import org.crdt4j.spring.ThreadFailures.Part;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +118,8 @@ class EndpointsConfiguration {
                 ObjectProvider<Spaces> spaces,
                 ObjectProvider<Replica> replica,
                 ObjectProvider<EditorAccess> access,
-                CrdtProperties properties) {
+                CrdtProperties properties,
+                ThreadFailures failures) {
             EditorAccess rules =
                     required(access, EDITORS + " needs an EditorAccess bean, which says who may open which document");
             Spaces open = spaces.getIfAvailable();
@@ -131,7 +131,9 @@ class EndpointsConfiguration {
             }
             builder.quietPeriod(
                     properties.editors().quietPeriod(), properties.editors().longestWait());
-            return hooks.addTo(builder).access(rules::grant).build();
+            YEditors editors = hooks.addTo(builder).access(rules::grant).build();
+            failures.watch(Part.EDITORS, editors::threadFailure);
+            return editors;
         }
     }
 
@@ -141,9 +143,13 @@ class EndpointsConfiguration {
     static class ClientsServlet {
 
         @Bean
-        ServletRegistrationBean<SocketServlet> crdt4jSpacesServlet(SpaceEndpoint endpoint, CrdtProperties properties) {
+        ServletRegistrationBean<SocketServlet> crdt4jSpacesServlet(
+                SpaceEndpoint endpoint, CrdtProperties properties, ThreadFailures failures) {
             CrdtProperties.Endpoint settings = properties.spaces().endpoint();
-            return Servlets.of(endpoint, CLIENTS, settings.path(), settings.origins());
+            SocketServlet servlet =
+                    new SocketServlet(endpoint, settings.origins().toArray(String[]::new));
+            failures.watch(Part.CLIENTS, servlet::threadFailure);
+            return Servlets.of(servlet, CLIENTS, settings.path());
         }
     }
 
@@ -154,12 +160,14 @@ class EndpointsConfiguration {
     static class EditorsServlet {
 
         @Bean
-        ServletRegistrationBean<SocketServlet> crdt4jEditorsServlet(YEditors editors, CrdtProperties properties) {
-            return Servlets.of(
-                    editors,
-                    EDITORS,
-                    properties.editors().path(),
-                    properties.editors().origins());
+        ServletRegistrationBean<SocketServlet> crdt4jEditorsServlet(
+                YEditors editors, CrdtProperties properties, ThreadFailures failures) {
+            CrdtProperties.Editors settings = properties.editors();
+            SocketServlet servlet =
+                    new SocketServlet(editors, settings.origins().toArray(String[]::new));
+            failures.watch(Part.EDITORS, editors::threadFailure); // they may be a bean of the application
+            failures.watch(Part.EDITORS, servlet::threadFailure);
+            return Servlets.of(servlet, EDITORS, settings.path());
         }
     }
 
@@ -167,13 +175,12 @@ class EndpointsConfiguration {
     private static final class Servlets {
 
         static ServletRegistrationBean<SocketServlet> of(
-                SocketEndpoint endpoint, String property, @Nullable String path, List<String> origins) {
+                SocketServlet servlet, String property, @Nullable String path) {
             Placeholders.requireResolved(property, String.valueOf(path));
             if (path == null || !(path.isBlank() || isPath(path))) {
                 throw new IllegalArgumentException(property + " must be a path such as /shared, not '" + path + "'");
             }
-            ServletRegistrationBean<SocketServlet> registration = new ServletRegistrationBean<>(
-                    new SocketServlet(endpoint, origins.toArray(String[]::new)), path + "/*");
+            ServletRegistrationBean<SocketServlet> registration = new ServletRegistrationBean<>(servlet, path + "/*");
             registration.setName(property);
             registration.setLoadOnStartup(1);
             registration.setEnabled(!path.isBlank()); // it can be empty only after ahead-of-time processing

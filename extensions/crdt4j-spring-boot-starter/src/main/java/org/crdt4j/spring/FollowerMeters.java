@@ -28,6 +28,12 @@ record FollowerMeters(SpaceFollowers followers) implements MeterBinder {
                     .description("How long ago the other figures of the follower were fetched")
                     .baseUnit("seconds")
                     .register(registry);
+            ThreadMeters.gauge(
+                            "crdt4j.follower.",
+                            follower,
+                            each -> each.threadFailure().isPresent())
+                    .tag("follower", follower.name())
+                    .register(registry);
         });
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.crdt4j.jdbc.SpaceFollower;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Refusal;
@@ -14,6 +15,7 @@ import org.crdt4j.replica.ReplicaStats;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesStats;
 import org.crdt4j.spaces.store.Sampler;
+import org.crdt4j.spring.ThreadFailures.Part;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +27,10 @@ record HealthReport(boolean isUp, Map<String, Object> details) {
 
     private static final long MAX_FOLLOWER_DELAY_SECONDS = 300;
     private static final int MAX_REASONS = 10;
+    private static final String THREAD_FAILURE = "threadFailure";
 
     /** Down only if a restart is the remedy: the storage has failed. Without peers a replica can still be read and changed. */
-    static HealthReport of(Replica replica, @Nullable GossipNode node) {
+    static HealthReport of(Replica replica, @Nullable GossipNode node, ThreadFailures others) {
         ReplicaStats stats = replica.stats();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("replica", replica.name());
@@ -50,6 +53,11 @@ record HealthReport(boolean isUp, Map<String, Object> details) {
             details.put("peers", node.peers().size());
             details.put("hasData", node.hasData());
         }
+        addThreadFailure(
+                details,
+                node == null ? Optional.empty() : node.threadFailure(),
+                others,
+                List.of(Part.EDITORS, Part.CACHE, Part.ACTUATOR));
         Optional<String> failure = replica.storageFailure();
         failure.ifPresent(reason -> details.put("storageFailure", reason));
         return new HealthReport(failure.isEmpty(), details);
@@ -74,13 +82,14 @@ record HealthReport(boolean isUp, Map<String, Object> details) {
             if (!sample.isCurrent()) {
                 figures.put("error", Objects.requireNonNullElse(sample.failure(), "the database does not answer"));
             }
+            follower.threadFailure().ifPresent(failure -> figures.put(THREAD_FAILURE, failure));
             details.put(follower.name(), figures);
         }
         return new HealthReport(isUp, details);
     }
 
     /** Down while changes are not stored, or stored ones cannot be read here. */
-    static HealthReport of(Spaces spaces) {
+    static HealthReport of(Spaces spaces, ThreadFailures others) {
         SpacesStats stats = spaces.stats();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("storing", stats.isStoring());
@@ -92,6 +101,17 @@ record HealthReport(boolean isUp, Map<String, Object> details) {
         if (!undeclared.isEmpty()) {
             details.put("undeclaredChanges", undeclared);
         }
+        addThreadFailure(details, spaces.threadFailure(), others, List.of(Part.CLIENTS, Part.EDITORS, Part.CACHE));
         return new HealthReport(stats.isStoring() && stats.behind() == 0, details);
+    }
+
+    /* It never changes the status. One request can cause it at all instances, and their restarts would lose data that has no storage. */
+    private static void addThreadFailure(
+            Map<String, Object> details, Optional<String> own, ThreadFailures others, List<Part> parts) {
+        Stream<String> ofParts = parts.stream().flatMap(part -> others.of(part).map(failure -> part + ": " + failure));
+        List<String> all = Stream.concat(own.stream(), ofParts).toList();
+        if (!all.isEmpty()) {
+            details.put(THREAD_FAILURE, String.join("; ", all));
+        }
     }
 }

@@ -47,6 +47,11 @@ class SpacesConfiguration {
     }
 
     @Bean
+    OutsideTransactions crdt4jStoreCalls() {
+        return new OutsideTransactions();
+    }
+
+    @Bean
     LateChangeEvents crdt4jLateChangesOfSpaces(ApplicationEventPublisher publisher) {
         return new LateChangeEvents(publisher);
     }
@@ -55,6 +60,7 @@ class SpacesConfiguration {
     @DependsOnDatabaseInitialization
     Spaces crdt4jSpaces(
             Store store,
+            OutsideTransactions outsideTransactions,
             Codec codec,
             CrdtProperties properties,
             Environment environment,
@@ -62,7 +68,7 @@ class SpacesConfiguration {
             ObjectProvider<SpacesCustomizer> customizers) {
         CrdtProperties.Spaces settings = properties.spaces();
         SpacesBuilder builder = Spaces.builder(properties.nameIn(environment))
-                .store(OutsideTransactions.keep(store))
+                .store(outsideTransactions.keep(store))
                 .codec(codec)
                 .unloadAfter(settings.unloadAfter())
                 .lease(settings.lease())

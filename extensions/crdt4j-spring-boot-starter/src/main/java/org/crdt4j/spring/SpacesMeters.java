@@ -27,6 +27,8 @@ record SpacesMeters(Spaces spaces, @Nullable LateChangeEvents lateChanges) imple
                 .register(registry);
         gauge("storing", "1 while changes can be stored", stats -> stats.isStoring() ? 1 : 0)
                 .register(registry);
+        ThreadMeters.gauge(PREFIX, spaces, open -> open.threadFailure().isPresent())
+                .register(registry);
         counter("loads", "Loads of spaces", SpacesStats::loads).register(registry);
         counter("commits", "Commits with changes", SpacesStats::commits).register(registry);
         counter("snapshots", "Stored snapshots", SpacesStats::snapshots).register(registry);

@@ -76,6 +76,7 @@ final class ClusterEndpointTest {
 
     @AfterEach
     void close() {
+        endpoint.close();
         node.close();
         replica.close();
     }
@@ -209,6 +210,7 @@ final class ClusterEndpointTest {
 
         @Override
         public void close() {
+            actuator.close();
             gossip.close();
             data.close();
         }

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.spaces.threads.ThreadStarts;
 import org.junit.jupiter.api.Test;
 
 /** Requests neither wait for a long measurement nor start one after the other. */
@@ -39,6 +41,7 @@ final class MeasurementsTest {
         assertEquals(Map.of("run", 1, "measuring", true), measurements.latest(Duration.ZERO));
         mayEnd.release();
         assertEquals(Map.of("run", 2, "measuring", false), measurements.latest(LONG));
+        measurements.close();
     }
 
     @Test
@@ -54,5 +57,29 @@ final class MeasurementsTest {
         Map<String, Object> failed = measurements.latest(LONG);
         assertTrue(failed.containsKey("error") && !failed.toString().contains("4711"), failed::toString);
         assertEquals(Map.of("run", 2, "measuring", false), measurements.latest(LONG));
+        measurements.close();
+    }
+
+    @Test
+    void shortage_isSurvived_andAnyOtherErrorIsReported() {
+        AtomicInteger starts = new AtomicInteger();
+        try (var unused = ThreadStarts.refuse(
+                        name -> name.equals("crdt4j-object-sizes") && starts.incrementAndGet() == 1);
+                Measurements measurements = new Measurements(
+                        () -> switch (runs.incrementAndGet()) {
+                            case 1 -> throw new OutOfMemoryError("Java heap space");
+                            case 3 -> throw new StackOverflowError();
+                            default -> Map.of("run", runs.get());
+                        },
+                        nanoTime::get)) {
+            assertTrue(measurements.latest(LONG).containsKey("error"));
+            assertEquals(Map.of("run", 2, "measuring", false), measurements.latest(LONG));
+            assertEquals(Optional.empty(), measurements.threadFailure());
+            assertTrue(starts.get() > 1);
+
+            assertTrue(measurements.latest(LONG).containsKey("error"));
+            assertEquals(Map.of("run", 4, "measuring", false), measurements.latest(LONG));
+            assertTrue(measurements.threadFailure().orElseThrow().contains("StackOverflowError"));
+        }
     }
 }

@@ -79,8 +79,9 @@ final class QuickStartTest {
                 ConfigurableApplicationContext second = Application.start(Database.class, settings)) {
             log.assertCount(1, "'orders' cannot be read here");
             log.assertCount(1, "Order[id, item, amount] in stored data");
-            assertAdvice(HealthReport.of(second.getBean(Replica.class), null), "unreadableReasons");
-            assertAdvice(HealthReport.of(second.getBean(Spaces.class)), "undeclaredChanges");
+            assertAdvice(
+                    HealthReport.of(second.getBean(Replica.class), null, new ThreadFailures()), "unreadableReasons");
+            assertAdvice(HealthReport.of(second.getBean(Spaces.class), new ThreadFailures()), "undeclaredChanges");
         }
     }
 

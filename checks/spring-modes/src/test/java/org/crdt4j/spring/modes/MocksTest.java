@@ -4,12 +4,14 @@ package org.crdt4j.spring.modes;
 import static org.crdt4j.spring.modes.Http.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.Mockito.when;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.net.node.GossipNode;
@@ -39,6 +41,7 @@ final class MocksTest {
             properties = {
                 "logging.level.root=off",
                 "crdt4j.cache.enabled=true",
+                "management.endpoint.health.show-details=always",
                 "management.endpoints.web.exposure.include=*"
             })
     static class WithMockedNode {
@@ -95,6 +98,8 @@ final class MocksTest {
                 assertEquals(expected, ok(http.get("/orders")));
                 ok(http.post("/orders/first", ""));
                 ok(http.get("/actuator/health"));
+                when(test.node.threadFailure()).thenReturn(Optional.of("its timer failed"));
+                assertTrue(ok(http.get("/actuator/health/crdt4j")).contains("\"threadFailure\":\"its timer failed\""));
                 ok(http.get("/actuator/metrics"));
                 ok(http.as("operator").get("/actuator/crdt4j"));
             } finally {

@@ -3,17 +3,17 @@ package org.crdt4j.spring.cache;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.spaces.threads.Workers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the writes of the caches out of an empty storage while its node waits for the data. After a restart, the node would take any stored
@@ -25,19 +25,24 @@ import org.crdt4j.replica.Replica;
 final class HeldWrites {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.spring");
-    private static final Executor LATER =
-            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, ForkJoinPool.commonPool());
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final long END = -1;
 
     private final Replica replica;
     private final BooleanSupplier hasData;
+    private final Workers threads;
     private final BiConsumer<String, Set<Integer>> writer;
     private final Map<String, Set<Integer>> groupsByCache = new HashMap<>();
     private volatile boolean isOver;
 
+    /* guarded by groupsByCache */
+    private boolean isPolling;
+
     /** When the wait is over, the writer gets each cache that was held, with its invalidated groups. */
-    HeldWrites(Replica replica, BooleanSupplier hasData, BiConsumer<String, Set<Integer>> writer) {
+    HeldWrites(Replica replica, BooleanSupplier hasData, Workers threads, BiConsumer<String, Set<Integer>> writer) {
         this.replica = replica;
         this.hasData = hasData;
+        this.threads = threads;
         this.writer = writer;
         isOver = hasData.getAsBoolean() || replica.succession().isEphemeral();
     }
@@ -48,8 +53,9 @@ final class HeldWrites {
             return false;
         }
         synchronized (groupsByCache) {
-            if (groupsByCache.isEmpty()) {
-                LATER.execute(this::poll);
+            if (!isPolling) {
+                threads.repeatPaced("sending the evictions that have waited", PAUSE, PAUSE, this::poll);
+                isPolling = true;
             }
             groupsByCache.computeIfAbsent(cache, absent -> new HashSet<>()).addAll(groups);
         }
@@ -63,27 +69,47 @@ final class HeldWrites {
         return isOver;
     }
 
-    private void poll() {
-        try {
-            if (mayWrite()) {
-                takeAll().forEach(writer);
-            } else if (replica.isOpen()) {
-                LATER.execute(this::poll);
+    /* Returns the nanoseconds until the next round. After an error, that round finds all that has not been written. */
+    private long poll() {
+        if (replica.isOpen() && !mayWrite()) {
+            return PAUSE.toNanos();
+        }
+        for (Map.Entry<String, Set<Integer>> held = nextOrEnd(); held != null; held = nextOrEnd()) {
+            write(held.getKey(), held.getValue());
+            synchronized (groupsByCache) {
+                groupsByCache.remove(held.getKey(), held.getValue()); // unless a caller has just added a group
             }
-        } catch (RuntimeException refusal) {
-            LOGGER.log(
-                    replica.isOpen() ? Level.WARNING : Level.DEBUG,
-                    "the evictions that have waited for the data of the node cannot be sent; other instances may serve old"
-                            + " values until crdt4j.cache.time-to-live has passed, unless you clear the caches",
-                    refusal);
+        }
+        return END;
+    }
+
+    private Map.@Nullable Entry<String, Set<Integer>> nextOrEnd() {
+        synchronized (groupsByCache) {
+            if (groupsByCache.isEmpty()) {
+                isPolling = false;
+                return null;
+            }
+            Map.Entry<String, Set<Integer>> any =
+                    groupsByCache.entrySet().iterator().next();
+            return Map.entry(any.getKey(), Set.copyOf(any.getValue()));
         }
     }
 
-    private Map<String, Set<Integer>> takeAll() {
-        synchronized (groupsByCache) {
-            Map<String, Set<Integer>> all = Map.copyOf(groupsByCache);
-            groupsByCache.clear();
-            return all;
+    private void write(String cache, Set<Integer> groups) {
+        try {
+            writer.accept(cache, groups);
+        } catch (RuntimeException refusal) {
+            if (Shortage.isCauseOf(refusal)
+                    && replica.isOpen()
+                    && replica.storageFailure().isEmpty()) {
+                throw refusal;
+            }
+            LOGGER.log(
+                    replica.isOpen() ? Level.WARNING : Level.DEBUG,
+                    "the evictions of the cache " + cache
+                            + " that have waited for the data of the node cannot be sent; other"
+                            + " instances may serve old values until crdt4j.cache.time-to-live has passed, unless you clear that cache",
+                    refusal);
         }
     }
 }

@@ -1,25 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring.cache;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.map.MultiMap;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.threads.Retry;
+import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.spaces.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +35,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class OtherInstances {
 
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.spring");
+    private static final Logger LOGGER = Logger.named("org.crdt4j.spring");
     private static final String PREFIX = "crdt4j/cache/";
     private static final String NAMES = "crdt4j/caches";
+    private static final String RECEIVING = "receiving an eviction";
 
+    private final ThreadFailure failure = new ThreadFailure(
+            LOGGER,
+            "the cache",
+            "Restart the application. Until then, old values may be served for crdt4j.cache.time-to-live");
+    private final Workers threads = Workers.unlimited("crdt4j-cache", failure);
+    private final Retry dropAll = new Retry(this::invalidateAllHere);
     private final List<ReplicaObjects> carriers;
+    private final Supplier<Invalidations> ofNewCache;
     private final IdentityHashMap<ReplicaObjects, HeldWrites> heldWrites = new IdentityHashMap<>();
     private final Map<String, Invalidations> invalidations = new ConcurrentHashMap<>();
     private final Set<String> announced = ConcurrentHashMap.newKeySet();
@@ -44,7 +57,11 @@ final class OtherInstances {
      * Listens for all caches at once, because a transaction may be older than the first use of a cache. That also loads a space and keeps
      * it loaded, so no request waits for it.
      */
-    OtherInstances(List<ReplicaObjects> carriers, Function<Replica, BooleanSupplier> hasData) {
+    OtherInstances(
+            List<ReplicaObjects> carriers,
+            Function<Replica, BooleanSupplier> hasData,
+            Supplier<Invalidations> ofNewCache) {
+        this.ofNewCache = ofNewCache;
         this.carriers = List.copyOf(carriers);
         for (ReplicaObjects carrier : carriers) {
             if (carrier instanceof Space space) {
@@ -55,12 +72,29 @@ final class OtherInstances {
                 heldWrites.put(
                         replica,
                         new HeldWrites(
-                                replica, hasData.apply(replica), (cache, groups) -> write(replica, cache, groups)));
+                                replica,
+                                hasData.apply(replica),
+                                threads,
+                                (cache, groups) -> write(replica, cache, groups)));
             }
         }
     }
 
+    /* The event does not come again, so after an error any entry may be old. */
     private void receive(ObjectChange<?> event) {
+        try {
+            invalidateHere(event);
+        } catch (Error thrown) {
+            dropAll.run();
+            failure.survived(RECEIVING, thrown);
+        }
+    }
+
+    private void invalidateAllHere() {
+        invalidations.values().forEach(ofCache -> ofCache.invalidateGroup(Invalidations.ALL));
+    }
+
+    private void invalidateHere(ObjectChange<?> event) {
         if (!event.local() && event.change() instanceof MapChange<?, ?> change) {
             Invalidations ofCache = invalidationsOf(event.name().substring(PREFIX.length()));
             for (Map<?, ?> groups : List.of(change.added(), change.updated(), change.removed())) {
@@ -70,7 +104,7 @@ final class OtherInstances {
     }
 
     Invalidations invalidationsOf(String cache) {
-        return invalidations.computeIfAbsent(cache, absent -> new Invalidations());
+        return invalidations.computeIfAbsent(cache, absent -> ofNewCache.get());
     }
 
     void atFirstInvalidation(Runnable check) {
@@ -81,7 +115,7 @@ final class OtherInstances {
     void invalidate(String cache, Set<Integer> groups) {
         Runnable check = firstCheck.getAndSet(null);
         if (check != null) {
-            ForkJoinPool.commonPool().execute(check); // the caller may hold the lock of the replica
+            threads.after("looking for peers", Duration.ZERO, check); // the caller may hold the lock of the replica
         }
         send(cache, groups);
     }
@@ -134,5 +168,13 @@ final class OtherInstances {
             objects.forEach(object -> names.add(object.substring(PREFIX.length())));
         }
         return names;
+    }
+
+    Optional<String> threadFailure() {
+        return failure.get();
+    }
+
+    void close() {
+        threads.close();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +29,7 @@ import org.springframework.cache.interceptor.SimpleCacheResolver;
 
 /** Creates the caches on first use. Thread-safe. */
 @InternalApi
-public final class ReplicatedCacheManager implements CacheManager {
+public final class ReplicatedCacheManager implements CacheManager, AutoCloseable {
 
     private final Map<String, Entries> caches = new ConcurrentHashMap<>();
     private final List<Consumer<Entries>> observers = new CopyOnWriteArrayList<>();
@@ -73,7 +74,7 @@ public final class ReplicatedCacheManager implements CacheManager {
             Function<String, Duration> lifetimes,
             Collection<String> nonTransactional,
             Function<Replica, BooleanSupplier> hasData) {
-        others = new OtherInstances(carriers, hasData);
+        others = new OtherInstances(carriers, hasData, Invalidations::new);
         this.sizes = sizes;
         this.lifetimes = lifetimes;
         this.nonTransactional = Set.copyOf(nonTransactional);
@@ -95,6 +96,17 @@ public final class ReplicatedCacheManager implements CacheManager {
     /** Runs a check once on another thread, when this instance first has something to tell the others. */
     public void atFirstEviction(Runnable check) {
         others.atFirstInvalidation(check);
+    }
+
+    /** Returns the first error in a thread after which evictions may be missing. A lack of heap or threads is repaired, and not reported. */
+    public Optional<String> threadFailure() {
+        return others.threadFailure();
+    }
+
+    /** Ends the work in the background. Evictions that still wait for the data of the node are dropped. */
+    @Override
+    public void close() {
+        others.close();
     }
 
     /** Gives an observer each cache of this instance, now or when it is created. It may get a cache twice. */

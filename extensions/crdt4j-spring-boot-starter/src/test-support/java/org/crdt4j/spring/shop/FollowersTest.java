@@ -109,6 +109,12 @@ final class FollowersTest {
                 meters.forEachMeter(meter -> meter.measure().forEach(Measurement::getValue));
 
                 assertEquals(0, meters.get("crdt4j.follower.waiting").gauge().value());
+                assertEquals(
+                        0,
+                        meters.get("crdt4j.follower.thread.failed")
+                                .tag("follower", "carts")
+                                .gauge()
+                                .value());
                 assertTrue(meters.get("crdt4j.follower.age").gauge().value() >= 0);
                 Method health = indicator.getClass().getMethod("health"); // its interface differs between the versions
                 health.setAccessible(true);

@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -109,6 +110,12 @@ final class ShopTest {
         assertTrue(spaces.contains("\"UP\"") && spaces.contains("\"storing\":true"), spaces);
         assertEquals(200, get("/actuator/metrics/crdt4j.replica.objects").statusCode());
         assertEquals(200, get("/actuator/metrics/crdt4j.spaces.loaded").statusCode());
+        assertFalse(replica.contains("threadFailure") || spaces.contains("threadFailure"), replica + spaces);
+        for (String part : List.of("node", "spaces", "clients", "editors", "cache")) {
+            String gauge =
+                    get("/actuator/metrics/crdt4j." + part + ".thread.failed").body();
+            assertTrue(gauge.contains("\"value\":0.0"), part + ": " + gauge);
+        }
     }
 
     private static Spaces client(String token) {
