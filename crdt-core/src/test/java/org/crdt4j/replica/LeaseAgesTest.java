@@ -2,6 +2,7 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -19,13 +20,17 @@ final class LeaseAgesTest {
 
     private long nanos;
     private long replicas;
+    private int tickerReadings;
 
     private Replica open(Duration clockError) {
         return Replica.builder("pod")
                 .id(ReplicaId.of(++replicas))
                 .time(() ->
                         Instant.parse("2030-01-01T00:00:00Z").plusNanos(nanos).plus(clockError))
-                .ticker(() -> nanos)
+                .ticker(() -> {
+                    tickerReadings++;
+                    return nanos;
+                })
                 .open();
     }
 
@@ -75,6 +80,57 @@ final class LeaseAgesTest {
         assertKeys(running, "bob");
         pass(HOUR, running);
         assertKeys(running);
+    }
+
+    @Test
+    void writeThatIsOnItsWay_causesNoVisitOfOtherMaps_butALateOneDoes() {
+        int maps = 200; // a visit reads the ticker for each
+        try (Replica writer = open(Duration.ZERO);
+                Replica peer = open(Duration.ZERO)) {
+            for (int map = 0; map < maps; map++) {
+                writer.expiringMap("tokens/" + map).put("token", "revoked", LEASE);
+            }
+            Talk.answer(writer, peer).forEach(peer::receive);
+            tick(writer, 20);
+
+            put(writer, "ann");
+            nanos += 5_000_000;
+            int young = readingsOfAnAnswer(writer, peer);
+            tick(writer, 20);
+            int late = readingsOfAnAnswer(writer, peer);
+            assertTrue(young < maps && late >= maps, young + " and " + late + " readings");
+        }
+    }
+
+    @Test
+    void writeThatIsASecondOld_continuesItsLease_althoughItsReplicaTicks() {
+        try (Replica writer = open(Duration.ZERO);
+                Replica peer = open(Duration.ZERO)) {
+            put(writer, "ann");
+            Talk.answer(writer, peer).forEach(peer::receive);
+            tick(writer, 5);
+            put(writer, "bob");
+            tick(writer, 10);
+            Talk.answer(writer, peer).forEach(peer::receive);
+
+            pass(LEASE.minusMillis(1_001), peer);
+            assertKeys(peer, "bob");
+            pass(Duration.ofMillis(1), peer);
+            assertKeys(peer);
+        }
+    }
+
+    private void tick(Replica replica, int times) {
+        for (int tick = 0; tick < times; tick++) {
+            nanos += 100_000_000;
+            replica.tick();
+        }
+    }
+
+    private int readingsOfAnAnswer(Replica writer, Replica peer) {
+        int before = tickerReadings;
+        Talk.answer(writer, peer);
+        return tickerReadings - before;
     }
 
     @Test
