@@ -5,19 +5,17 @@ import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.net.node.GossipNode;
 
 // snippet: recipe-pod
-/** Gives a node a timer, and ends the timer, the jobs, the node and the replica in order. */
+/** Gives a node timers, and ends the timers, the jobs, the node and the replica in order. */
 public final class Pod implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Pod.class.getName());
 
     private final GossipNode node;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Deque<AutoCloseable> jobs = new ConcurrentLinkedDeque<>();
+    private volatile boolean isClosed;
 
     /** Waits until the node has the data of its cluster, or else closes it and its replica. */
     public Pod(GossipNode node, Duration timeout) throws InterruptedException {
@@ -35,11 +33,15 @@ public final class Pod implements AutoCloseable {
         }
     }
 
-    /** Repeats a task, also after it has thrown. */
+    /** Repeats a task on a thread of its own, also after it has thrown. */
     public void every(Duration interval, Runnable task) {
         long nanos = interval.toNanos();
-        var repeated = timer.scheduleWithFixedDelay(() -> run(task), nanos, nanos, TimeUnit.NANOSECONDS);
-        jobs.push(() -> repeated.cancel(false));
+        if (nanos <= 0) {
+            throw new IllegalArgumentException("The interval is not positive: " + interval);
+        }
+        Thread timer = new Thread(() -> repeat(nanos, task), "pod-timer");
+        timer.setDaemon(true);
+        timer.start();
     }
 
     /** Returns the job, and closes it before the node ends, so that peers get its last change. */
@@ -51,7 +53,7 @@ public final class Pod implements AutoCloseable {
     /** Ends the pod. Call it in the shutdown hook, after the last request. */
     @Override
     public void close() {
-        timer.shutdown();
+        isClosed = true;
         for (AutoCloseable job = jobs.poll(); job != null; job = jobs.poll()) {
             try {
                 job.close();
@@ -67,11 +69,21 @@ public final class Pod implements AutoCloseable {
         node.replica().close();
     }
 
-    private static void run(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException | Error failure) {
-            LOG.log(Logger.Level.WARNING, "A timer's task has failed, and will run again.", failure);
+    // A scheduled executor needs heap to repeat a task, so an OutOfMemoryError can end it for good.
+    private void repeat(long nanos, Runnable task) {
+        while (!isClosed) {
+            try {
+                TimeUnit.NANOSECONDS.sleep(nanos);
+                if (!isClosed) {
+                    task.run();
+                }
+            } catch (Throwable failure) {
+                try {
+                    LOG.log(Logger.Level.WARNING, "A timer's task has failed, and will run again.", failure);
+                } catch (Throwable ignored) {
+                    // The log needs heap too.
+                }
+            }
         }
     }
 }

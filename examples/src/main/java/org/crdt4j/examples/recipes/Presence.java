@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedExpiringMap;
 import org.crdt4j.replica.ReplicatedMultiMap;
@@ -22,6 +21,8 @@ public final class Presence implements AutoCloseable {
 
     private final Replica replica;
     private final Duration lease;
+    private final ReplicatedExpiringMap<String, Boolean> livePods;
+    private final ReplicatedMultiMap<String, String> usersOfPods;
     private final String pod = UUID.randomUUID().toString();
     // Only updates use these two fields, and the replica runs them one at a time.
     private final Map<String, Set<String>> connections = new HashMap<>();
@@ -31,6 +32,8 @@ public final class Presence implements AutoCloseable {
     public Presence(Replica replica, Duration lease) {
         this.replica = replica;
         this.lease = lease;
+        this.livePods = replica.expiringMap(LEASES);
+        this.usersOfPods = replica.multiMap(USERS);
         heartbeat();
     }
 
@@ -76,18 +79,21 @@ public final class Presence implements AutoCloseable {
 
     /** Returns whether the user has a connection to a pod that has a lease. */
     public boolean isOnline(String user) {
-        return usersOfLivePods().anyMatch(users -> users.contains(user));
+        Map<String, Set<String>> users = usersOfPods.snapshot();
+        for (String live : livePods.snapshot().keySet()) {
+            if (users.getOrDefault(live, Set.of()).contains(user)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns all users who are online. */
     public Set<String> online() {
-        return usersOfLivePods().flatMap(Set::stream).collect(Collectors.toSet());
-    }
-
-    private Stream<Set<String>> usersOfLivePods() {
-        Map<String, Set<String>> users = replica.<String, String>multiMap(USERS).snapshot();
-        return replica.<String, Boolean>expiringMap(LEASES).snapshot().keySet().stream()
-                .map(it -> users.getOrDefault(it, Set.of()));
+        Map<String, Set<String>> users = usersOfPods.snapshot();
+        return livePods.snapshot().keySet().stream()
+                .flatMap(live -> users.getOrDefault(live, Set.of()).stream())
+                .collect(Collectors.toSet());
     }
 
     /** Ends all connections of this pod, and tells the others that it is not cut off. */

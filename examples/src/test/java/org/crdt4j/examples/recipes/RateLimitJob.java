@@ -7,10 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.crdt4j.examples.recipes.Cluster.Member;
 
 /** Sends the requests of a steady, a greedy and many passing clients, and compares the answers with a list of them. */
-final class RateLimitJob implements Cluster.Job<RateLimit> {
+final class RateLimitJob implements Cluster.Job<Predicate<String>> {
 
     private static final int LIMIT = 6;
 
@@ -18,29 +19,35 @@ final class RateLimitJob implements Cluster.Job<RateLimit> {
     private record Passed(int write, long end, Instant trueEnd, Instant time) {}
 
     private final Duration window;
+    private final boolean hasOldPods;
     private final List<Passed> greedy = new ArrayList<>();
     private Instant nextSteady = Instant.MIN;
     private final List<Instant> passingClients = new ArrayList<>();
     private int clients;
+    private int starts;
 
-    RateLimitJob(Duration window) {
+    /** With old pods, every second process runs the class of 1.3.0, so that restarts upgrade and downgrade pods. */
+    RateLimitJob(Duration window, boolean hasOldPods) {
         this.window = window;
+        this.hasOldPods = hasOldPods;
     }
 
     @Override
-    public RateLimit start(Member<RateLimit> member) {
-        return new RateLimit(member.replica, member.clock, "api", LIMIT, window);
+    public Predicate<String> start(Member<Predicate<String>> member) {
+        return hasOldPods && starts++ % 2 == 0
+                ? new RateLimitWithoutSpread(member.replica, member.clock, "api", LIMIT, window)::allow
+                : new RateLimit(member.replica, member.clock, "api", LIMIT, window)::allow;
     }
 
     @Override
-    public void work(Cluster<RateLimit> cluster) {
+    public void work(Cluster<Predicate<String>> cluster) {
         Instant now = cluster.now();
         if (!now.isBefore(nextSteady)) {
             nextSteady = now.plus(window.dividedBy(LIMIT - 1));
-            assertTrue(cluster.anyMember().job.allow("steady"), "the steady client is refused");
+            assertTrue(cluster.anyMember().job.test("steady"), "the steady client is refused");
         }
-        assertTrue(cluster.anyMember().job.allow("client-" + clients++), "a new client is refused");
-        passingClients.removeIf(now.minus(window)::isAfter);
+        assertTrue(cluster.anyMember().job.test("client-" + clients++), "a new client is refused");
+        passingClients.removeIf(now.minus(window.multipliedBy(2))::isAfter);
         passingClients.add(now);
         greedy.removeIf(passed -> passed.time().isBefore(now.minus(window).minusSeconds(120)));
         for (int request = 0; request < 2; request++) {
@@ -48,12 +55,12 @@ final class RateLimitJob implements Cluster.Job<RateLimit> {
         }
     }
 
-    private void requestGreedily(Cluster<RateLimit> cluster, Member<RateLimit> member) {
+    private void requestGreedily(Cluster<Predicate<String>> cluster, Member<Predicate<String>> member) {
         long clock = member.clock.millis();
         List<Passed> counted = greedy.stream()
                 .filter(passed -> member.knows(passed.write()) && passed.end() > clock)
                 .toList();
-        if (member.job.allow("greedy")) {
+        if (member.job.test("greedy")) {
             // A restart counts a lease by the wall clock, so a wrong clock can end it early.
             Duration doubt = cluster.sinceLastFault().compareTo(window) > 0 ? Duration.ZERO : Duration.ofMinutes(1);
             long certain = counted.stream()
@@ -68,13 +75,16 @@ final class RateLimitJob implements Cluster.Job<RateLimit> {
     }
 
     @Override
-    public void check(Cluster<RateLimit> cluster, Member<RateLimit> member) {
-        // Two clients come again and again, at three pods. All others come once.
+    public void check(Cluster<Predicate<String>> cluster, Member<Predicate<String>> member) {
+        // A count lives for up to two windows. Two clients come again and again, so each has counts of two
+        // windows at three pods. All others come once.
         int entries = member.replica.expiringMap("rate/api/counts").size();
-        Instant oldestLive = cluster.now().minus(window);
-        long live = passingClients.stream().filter(oldestLive::isBefore).count();
-        if (cluster.sinceLastFault().compareTo(window.plusMinutes(1)) > 0) {
-            assertTrue(entries <= live + 2 * 3, () -> entries + " entries for " + live + " clients");
+        Duration life = window.multipliedBy(2);
+        long live = passingClients.stream()
+                .filter(cluster.now().minus(life)::isBefore)
+                .count();
+        if (cluster.sinceLastFault().compareTo(life.plusMinutes(1)) > 0) {
+            assertTrue(entries <= live + 2 * 2 * 3, () -> entries + " entries for " + live + " clients");
         }
     }
 }

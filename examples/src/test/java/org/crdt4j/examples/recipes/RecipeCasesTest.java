@@ -185,6 +185,75 @@ final class RecipeCasesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rateLimit_sharesItsCounts_withAPodThatHasTheOldClass(boolean oldBegins) {
+        RateLimit fresh = new RateLimit(one, clock, "api", 7, MINUTE);
+        RateLimitWithoutSpread old = new RateLimitWithoutSpread(two, clock, "api", 7, MINUTE);
+        for (int window = 0; window < 3; window++) {
+            for (int request = 0; request < 10; request++) {
+                boolean passes = (request % 2 == 0) == oldBegins ? old.allow("ann") : fresh.allow("ann");
+                assertEquals(request < 7, passes, "request " + request + " of window " + window);
+                exchange();
+                pass(Duration.ofSeconds(6));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 30, 40})
+    void rateLimit_holdsUntilTheEndOfAWindow_thatAClockHasProlonged(int secondsBack) {
+        AtomicInteger error = new AtomicInteger();
+        InstantSource wrong = () -> clock.instant().minusSeconds(error.get());
+        RateLimit atOne = new RateLimit(one, wrong, "api", 5, MINUTE);
+        RateLimit atTwo = new RateLimit(two, wrong, "api", 5, MINUTE);
+        pass(Duration.ofSeconds(10));
+        assertEquals(1, requests(atOne, 1));
+        pass(Duration.ofSeconds(30));
+        error.set(secondsBack);
+        assertEquals(4, requests(atOne, 9));
+        exchange();
+
+        pass(Duration.ofSeconds(19 + secondsBack));
+        assertEquals(0, requests(atOne, 3) + requests(atTwo, 3));
+        pass(Duration.ofSeconds(1));
+        assertEquals(5, requests(atTwo, 9));
+    }
+
+    @Test
+    void rateLimit_takesNoCountOfAnEndedWindow_whenAClockReturnsToIt() {
+        AtomicInteger error = new AtomicInteger();
+        RateLimit limit = new RateLimit(one, () -> clock.instant().minusSeconds(error.get()), "api", 5, MINUTE);
+        assertEquals(5, requests(limit, 9));
+        pass(MINUTE);
+        assertEquals(1, one.expiringMap("rate/api/counts").size(), "the count outlasts its window");
+        error.set(60);
+        assertEquals(5, requests(limit, 9));
+    }
+
+    @Test
+    void rateLimit_takesAWindowOf366Days_andRefusesALongerOne() {
+        InstantSource fromZero = InstantSource.offset(clock, Duration.ofMillis(-clock.millis()));
+        RateLimit tooLong = new RateLimit(one, fromZero, "api", 2, Duration.ofDays(367));
+        assertThrows(IllegalArgumentException.class, () -> tooLong.allow("ann"));
+        assertEquals(Set.of(), one.names());
+
+        RateLimit limit = new RateLimit(one, fromZero, "api", 2, Duration.ofDays(366));
+        assertEquals(2, requests(limit, 3));
+        pass(Duration.ofDays(366).minusMillis(1));
+        assertEquals(0, requests(limit, 3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9999, true", "11000, false"})
+    void presence_outlastsAPause_ofTwoThirdsOfTheLease(long pauseMillis, boolean staysOnline) {
+        Presence observer = new Presence(two, Duration.ofDays(1));
+        new Presence(one, LEASE).connected("ann", "tab");
+        exchange();
+        pass(LEASE.dividedBy(3).plusMillis(pauseMillis)); // the pause begins when a heartbeat is due
+        assertEquals(staysOnline, observer.isOnline("ann"));
+    }
+
     @Test
     void registry_showsTheNewAddress_whileTheOldProcessStillRunsWithAClockAhead() {
         InstantSource ahead = InstantSource.offset(clock, Duration.ofSeconds(30));

@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedExpiringMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,7 +89,7 @@ final class RecipeCostsTest {
     }
 
     @Test
-    void rateLimit_holdsOnlyTheClientsOfTheWindow() {
+    void rateLimit_holdsOnlyTheClientsOfTwoWindows() {
         try (Replica replica = nodes.builder("pod").open()) {
             RateLimit limit = new RateLimit(replica, nodes.clock, "api", 100, MINUTE);
             List<Long> sizes = new ArrayList<>();
@@ -100,10 +101,31 @@ final class RecipeCostsTest {
                 nodes.pass(MINUTE);
                 replica.expire();
             }
+            nodes.pass(MINUTE);
+            replica.expire();
             System.out.println("rate limit, stored bytes of 200 clients: " + sizes + ", then " + storedBytes(replica));
-            assertTrue(sizes.get(9) < sizes.get(0) * 1.1, sizes::toString);
+            assertTrue(sizes.get(9) < sizes.get(0) * 2.2 && sizes.get(9) < sizes.get(1) * 1.1, sizes::toString);
             assertTrue(storedBytes(replica) < 500);
             assertEquals(Set.of(), replica.names());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PT10S", "PT1M", "PT24H"})
+    void rateLimit_removesTheCountsOfAWindow_evenlyOverTheNext(Duration window) {
+        try (Replica replica = nodes.builder("pod").open()) {
+            RateLimit limit = new RateLimit(replica, nodes.clock, "api", 100, window);
+            IntStream.range(0, 2000).forEach(client -> limit.allow("10.0." + client / 256 + "." + client % 256));
+            ReplicatedExpiringMap<String, Long> counts = replica.expiringMap("rate/api/counts");
+            List<Integer> removed = new ArrayList<>();
+            for (int step = 0; step < 40; step++) {
+                int before = counts.size();
+                nodes.pass(window.dividedBy(20));
+                replica.expire();
+                removed.add(before - counts.size());
+            }
+            assertEquals(0, counts.size());
+            assertTrue(Collections.max(removed) <= 200, removed::toString);
         }
     }
 

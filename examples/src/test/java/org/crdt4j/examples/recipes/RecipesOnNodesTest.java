@@ -13,8 +13,10 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
@@ -141,5 +143,37 @@ final class RecipesOnNodesTest {
             Await.until("another call", () -> calls.get() > 1);
             assertEquals(1, log.with("will run again").size());
         }
+    }
+
+    @Test
+    void timer_goesOnAfterALackOfHeap_thatAlsoHitsTheLog() throws InterruptedException {
+        AtomicInteger calls = new AtomicInteger();
+        Logger log = Logger.getLogger(Pod.class.getName());
+        log.setFilter(line -> {
+            throw new OutOfMemoryError("no heap for the log");
+        });
+        try (CapturedLog enabled = new CapturedLog(log.getName());
+                Pod pod = new Pod(nodes.start(nodes.builder("alone")), WAIT)) {
+            pod.every(Duration.ofMillis(1), () -> {
+                if (calls.incrementAndGet() <= 3) {
+                    throw new OutOfMemoryError("no heap for the task");
+                }
+            });
+            Await.until("a call after the failures", () -> calls.get() > 3);
+            assertEquals(List.of(), enabled.with("will run again"));
+        } finally {
+            log.setFilter(null);
+        }
+    }
+
+    @Test
+    void timer_refusesAnEmptyInterval_andEndsWithItsPod() throws InterruptedException {
+        CompletableFuture<Thread> timer = new CompletableFuture<>();
+        try (Pod pod = new Pod(nodes.start(nodes.builder("alone")), WAIT)) {
+            assertThrows(IllegalArgumentException.class, () -> pod.every(Duration.ZERO, () -> {}));
+            pod.every(Duration.ofMillis(1), () -> timer.complete(Thread.currentThread()));
+            Await.until("the first call", timer::isDone);
+        }
+        Await.until("the end of the thread", () -> !timer.join().isAlive());
     }
 }

@@ -44,7 +44,12 @@ final class RecipesSimulationTest {
 
     @Test
     void rateLimit() {
-        simulate(step -> new RateLimitJob(step.multipliedBy(4)));
+        simulate(step -> new RateLimitJob(step.multipliedBy(4), false));
+    }
+
+    @Test
+    void rateLimit_besidePodsWithTheOldClass() {
+        simulate(step -> new RateLimitJob(step.multipliedBy(4), true));
     }
 
     @Test

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -26,6 +30,7 @@ import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the lines with which the pages of the recipes start, use and end their classes. */
@@ -35,6 +40,7 @@ final class RecipeWiringTest {
 
     private final InMemoryNetwork network = new InMemoryNetwork(new Random(1));
     private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final List<GossipNode> started = new ArrayList<>();
     private final GossipNode peer = GossipNode.builder(Replica.builder("peer").open())
             .transport(network.transport())
             .start();
@@ -53,23 +59,40 @@ final class RecipeWiringTest {
     }
 
     @Test
-    void start() throws InterruptedException {
-        try (Replica other = Replica.builder("first").open();
-                GossipNode first = GossipNode.builder(other).start();
-                Pod pod = start("chat-2", first.address().toString())) {
-            assertTrue(first.awaitPeers(1, WAIT));
-            pod.manage(() -> heard.add("closed"));
+    @Tag("slow") // the first pod waits two seconds for its other seed
+    void start_withTheSameSeedsAtEachPod() throws IOException, InterruptedException {
+        int[] ports = twoFreePorts();
+        String[] seeds = {"127.0.0.1:" + ports[0], "127.0.0.1:" + ports[1]};
+        try (Pod first = start("chat-2", ports[0], seeds);
+                Pod second = start("chat-3", ports[1], seeds)) {
+            first.manage(() -> heard.add("first closed"));
+            second.manage(() -> heard.add("second closed"));
+            assertTrue(started.get(0).awaitPeers(1, WAIT));
+            new FeatureFlags(started.get(0).replica(), () -> true).set("theme", "dark");
+            FeatureFlags atSecond = new FeatureFlags(started.get(1).replica(), () -> true);
+            Await.until("the flag", () -> atSecond.get("theme", "none").equals("dark"));
         }
-        assertEquals(List.of("closed"), heard);
+        assertEquals(List.of("second closed", "first closed"), heard);
     }
 
-    private static Pod start(String name, String... seeds) throws InterruptedException {
+    private static int[] twoFreePorts() throws IOException {
+        try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerSocket two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return new int[] {one.getLocalPort(), two.getLocalPort()};
+        }
+    }
+
+    private Pod start(String name, int port, String... seeds) throws InterruptedException {
         // snippet: recipe-start
         Replica replica = Replica.builder(name).open();
-        GossipNode node = GossipNode.builder(replica).seeds(seeds).start();
+        GossipNode node = GossipNode.builder(replica)
+                .listen("127.0.0.1", port) // such as 7401 at the first pod, and 7402 at the second
+                .seeds(seeds) // such as "127.0.0.1:7401", "127.0.0.1:7402" at every pod
+                .start();
         Pod pod = new Pod(node, Duration.ofMinutes(5)); // waits for the data of the cluster
         Runtime.getRuntime().addShutdownHook(new Thread(pod::close));
         // end
+        started.add(node);
         return pod;
     }
 
