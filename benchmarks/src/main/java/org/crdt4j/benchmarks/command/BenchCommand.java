@@ -15,8 +15,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.crdt4j.benchmarks.recipes.RedisServer;
 import org.crdt4j.benchmarks.report.AllocationLimits;
 import org.crdt4j.benchmarks.report.Archive;
+import org.crdt4j.benchmarks.report.BesideRedis;
 import org.crdt4j.benchmarks.report.Docs;
 import org.crdt4j.benchmarks.report.PerformancePage;
 import org.crdt4j.benchmarks.report.PerformancePage.Cell;
@@ -144,11 +146,15 @@ public final class BenchCommand {
                 if (part == PagePart.SPACES && !isSmoke) {
                     Postgres.check(request.jdbc());
                 }
+                if (part == PagePart.RECIPES && !isSmoke) {
+                    RedisServer.check();
+                }
                 List<Probe> probes = isSmoke ? List.of() : part.probes();
                 Run run = run(request, part.kind(), part.title(), commit, part.rows(page, isSmoke), probes);
                 if (!run.results().figures().isEmpty()) {
                     keep(request, run);
                 }
+                BesideRedis.aims(run.results()).forEach(out::println);
                 List<Cell> missing = part.cells(page).stream()
                         .filter(cell -> !isSmoke || cell.measure().isTimed())
                         .filter(cell -> cell.in(run.results()).isEmpty())

@@ -18,8 +18,9 @@ final class Help {
                            clients, editors, and those that are measured only if they are named: bulk, sketch, small,
                            records (half a minute each at most), start, memory, upkeep, writes, confirmed (about a
                            minute each), members, checkout, keystrokes, documents (three to six), plain, received,
-                           operations (five to ten), service, events (12 to 16), requests (38), and restart (one),
-                           which opens what checkout has stored; --only all measures every part
+                           operations (five to ten), recipes (eight; needs redis-server), service, events (12 to 16),
+                           requests (38), and restart (one), which opens what checkout has stored; --only all
+                           measures every part
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes

@@ -21,6 +21,7 @@ enum PagePart {
     RECEIVED(Section.RECEIVED),
     MEMBERS(Section.MEMBERS),
     REQUESTS(Section.REQUESTS),
+    RECIPES(Section.RECIPES),
     SERVICE(Section.SERVICE),
     EVENTS(Section.EVENTS),
     UPKEEP(Section.UPKEEP),
@@ -71,6 +72,7 @@ enum PagePart {
                     RECEIVED,
                     MEMBERS,
                     REQUESTS,
+                    RECIPES,
                     SERVICE,
                     EVENTS,
                     UPKEEP,
@@ -158,6 +160,7 @@ enum PagePart {
                 Stream.of("OURS", "HAZELCAST", "FLOOR", "CASES", "PEKKO")
                         .map(Probe::requests)
                         .toList();
+            case RECIPES -> List.of(Probe.recipes("OURS"), Probe.recipes("REDIS"));
             case WRITES -> List.of(Probe.WRITES);
             case CONFIRMED -> List.of(Probe.CONFIRMED);
             case LIBRARIES -> List.of(Probe.SIZES.briefly(4));

@@ -22,6 +22,7 @@ import org.crdt4j.benchmarks.network.ClusterProbe;
 import org.crdt4j.benchmarks.network.ConfirmProbe;
 import org.crdt4j.benchmarks.network.PairProbe;
 import org.crdt4j.benchmarks.operations.MessageProbe;
+import org.crdt4j.benchmarks.recipes.RecipesProbe;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.requests.RequestsProbe;
 import org.crdt4j.benchmarks.scale.ReplicaProbe;
@@ -160,6 +161,11 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     static Probe requests(String contender) {
         return new Probe(
                 "the slowest requests of " + contender, RequestsProbe.class.getName(), List.of(contender), 460);
+    }
+
+    /** Three pods with the recipes, or with Redis. */
+    static Probe recipes(String contender) {
+        return new Probe("three pods of " + contender, RecipesProbe.class.getName(), List.of(contender), 240);
     }
 
     /** Some workloads of clients. */

@@ -3,8 +3,10 @@ package org.crdt4j.benchmarks.report;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.PerformancePage.Cell;
@@ -35,23 +37,31 @@ public final class Headline {
         return CELLS.stream().anyMatch(cell -> cell.measure() == measure);
     }
 
-    /** Returns the sentence on how crdt4j compares with Pekko and plain Java. */
-    static String sentence(Results results) {
-        return comparison(results)
+    /** Returns the sentence on how crdt4j compares with Pekko and plain Java. Its ranges cover all runs that have every row. */
+    static String sentence(List<Results> runs) {
+        return comparison(runs, Rounded::about)
                 .map(words ->
                         "When it changes a state-based counter, set or map, " + words + ", which replicates nothing.")
                 .orElse("The comparison with Pekko and plain Java is not measured.");
     }
 
-    private static Optional<String> comparison(Results results) {
-        Optional<List<Double>> pekko = all(cellsOf(PEKKO), cell -> cell.ratioIn(results));
-        Optional<List<Double>> plain =
-                all(cellsOf(Comparison.FLOOR), cell -> cell.ratioIn(results).map(ratio -> 1 / ratio));
-        if (pekko.isEmpty() || plain.isEmpty()) {
+    private static Optional<String> comparison(List<Results> runs, BiFunction<Double, Double, String> range) {
+        DoubleSummaryStatistics pekko = new DoubleSummaryStatistics();
+        DoubleSummaryStatistics plain = new DoubleSummaryStatistics();
+        for (Results run : runs) {
+            Optional<List<Double>> ofPekko = all(cellsOf(PEKKO), cell -> cell.ratioIn(run));
+            Optional<List<Double>> ofPlain = all(cellsOf(Comparison.FLOOR), cell -> cell.ratioIn(run));
+            if (ofPekko.isPresent() && ofPlain.isPresent()) {
+                ofPekko.get().forEach(pekko::accept);
+                ofPlain.get().forEach(ratio -> plain.accept(1 / ratio));
+            }
+        }
+        if (pekko.getCount() == 0) {
             return Optional.empty();
         }
-        return Optional.of("crdt4j is " + range(pekko.get()) + " times as fast as Pekko Distributed Data, and takes "
-                + range(plain.get()) + " times as long as plain Java");
+        return Optional.of("crdt4j is " + range.apply(pekko.getMin(), pekko.getMax())
+                + " times as fast as Pekko Distributed Data, and takes " + range.apply(plain.getMin(), plain.getMax())
+                + " times as long as plain Java");
     }
 
     /** Returns the sentences on how well two runs agree. The runs are compared only if they have measured the same code in the same place. */
@@ -67,7 +77,7 @@ public final class Headline {
                 CELLS.stream(),
                 cell -> difference(
                         cell.in(first).map(Figure::value), cell.in(second).map(Figure::value)));
-        Optional<String> comparison = comparison(second);
+        Optional<String> comparison = comparison(List.of(second), Headline::range);
         if (times.isEmpty() || comparison.isEmpty()) {
             return Optional.empty();
         }
@@ -107,9 +117,9 @@ public final class Headline {
         return Math.max(1, (long) Math.ceil(difference)) + " %";
     }
 
-    private static String range(List<Double> ascending) {
-        String least = Rounded.of(ascending.get(0));
-        String most = Rounded.of(ascending.get(ascending.size() - 1));
+    private static String range(double from, double to) {
+        String least = Rounded.of(from);
+        String most = Rounded.of(to);
         return least.equals(most) ? least : least + " to " + most;
     }
 }

@@ -22,6 +22,7 @@ import static org.crdt4j.benchmarks.report.Section.OPERATIONS;
 import static org.crdt4j.benchmarks.report.Section.PAIR;
 import static org.crdt4j.benchmarks.report.Section.PLAIN;
 import static org.crdt4j.benchmarks.report.Section.RECEIVED;
+import static org.crdt4j.benchmarks.report.Section.RECIPES;
 import static org.crdt4j.benchmarks.report.Section.RECORDS;
 import static org.crdt4j.benchmarks.report.Section.REPLICAS;
 import static org.crdt4j.benchmarks.report.Section.REQUESTS;
@@ -363,6 +364,22 @@ public enum Measure {
     QUIET_GARBAGE(REQUESTS, "requests", "allocated bytes", "quiet-garbage"),
     QUIET_COMPILER(REQUESTS, "requests", "time of the JIT compiler", "quiet-compiler"),
     QUIET_PROCESSOR(REQUESTS, "requests", "processor time", "quiet-processor"),
+
+    RECIPE_ALLOW(RECIPES, "recipes", "allow, median", "recipe-allow"),
+    RECIPE_ALLOW_P999(RECIPES, "recipes", "its delay, 99.9th percentile", "recipe-allow-p999"),
+    RECIPE_ALLOW_MAXIMUM(RECIPES, "recipes", "its longest delay", "recipe-allow-max"),
+    RECIPE_ONLINE(RECIPES, "recipes", "isOnline, median", "recipe-online"),
+    RECIPE_ONLINE_P999(RECIPES, "recipes", "its delay, 99.9th percentile", "recipe-online-p999"),
+    RECIPE_ONLINE_MAXIMUM(RECIPES, "recipes", "its longest delay", "recipe-online-max"),
+    RECIPE_REVOKED(RECIPES, "recipes", "isRevoked, median", "recipe-revoked"),
+    RECIPE_REVOKED_P999(RECIPES, "recipes", "its delay, 99.9th percentile", "recipe-revoked-p999"),
+    RECIPE_REVOKED_MAXIMUM(RECIPES, "recipes", "its longest delay", "recipe-revoked-max"),
+    RECIPE_PUT(RECIPES, "recipes", "one write, median", "recipe-put"),
+    RECIPE_AFTER_ENDS(RECIPES, "recipes", "longest delay of allow after the end of a window", "recipe-after-ends"),
+    RECIPE_BETWEEN_ENDS(RECIPES, "recipes", "the same at other times", "recipe-between-ends"),
+    RECIPE_LONGEST_PAUSE(RECIPES, "recipes", "longest garbage collection", "recipe-longest-pause"),
+    RECIPE_HEAP(RECIPES, "recipes", "live heap of a pod", "recipe-heap"),
+    RECIPE_SERVER_MEMORY(RECIPES, "recipes", "memory of the server", "recipe-server-memory"),
 
     EVENT_PUT(EVENTS, "events", "put into a map", "EventCosts.put"),
     EVENT_LATEST(EVENTS, "events", "LatestValues.put", "EventCosts.position"),

@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A page on performance: a template whose cells name the figures, and so also decide what is measured for it.
@@ -20,6 +22,9 @@ import java.util.regex.Pattern;
  *   <li>{@code {{ratio MEASURE CONTENDER SIZE}}} is the figure of that cell, divided by ours.
  *   <li>{@code {{origin}}} names the machine, the JDK, the commit and the date of the figures that the page shows.
  *   <li>{@code {{headline}}} and {@code {{agreement}}} are the sentences of {@link Headline}.
+ *   <li>{@code {{recipes}}} is the sentence of {@link BesideRedis}.
+ *   <li>{@code {{loss MEASURE SIZE: WORDS}}} is a sentence for each other library that has a lower figure than ours, and otherwise nothing.
+ *       It keeps a loss on a page whose row is on another page. The words name the figure.
  *   <li>{@code {{warm-up}}} and {@code {{rotation}}} say how JMH ran; see {@link StoredMethod}.
  *   <li>{@code {{if PART before N}}...{{else}}...{{end}}} shows the first text while the stored figures of a part have a {@link Run#method}
  *       below N, and the second one otherwise.
@@ -30,15 +35,16 @@ public final class PerformancePage {
     static final String NOT_MEASURED = "not measured";
 
     private static final String RATIO = "ratio ";
+    private static final String LOSS = "loss ";
     private static final Pattern PLACE = Pattern.compile("\\{\\{(.*?)}}");
     private static final Pattern NO_CELL =
-            Pattern.compile("origin|headline|agreement|warm-up|rotation|ratio .*|if .*|else|end");
+            Pattern.compile("origin|headline|agreement|recipes|warm-up|rotation|ratio .*|loss .*|if .*|else|end");
     private static final Pattern CELL = Pattern.compile("(\\w+)(?: ([A-Z]\\w*))?(?: (\\d+))?( /s)?");
     private static final Pattern CHOICE =
             Pattern.compile("(?s)\\{\\{if (\\w+) before (\\d+)}}(.*?)(?:\\{\\{else}}(.*?))?\\{\\{end}}");
 
     /* A figure of a single run has no forks that would show its noise, so a peer has to win by this factor. */
-    private static final double MARGIN = 1.25;
+    static final double MARGIN = 1.25;
 
     /* Plain code does less work, and the last four are this library: in the Kryo of an application, with documents, with an archive of
      * classes, and with a table of cases. */
@@ -95,7 +101,8 @@ public final class PerformancePage {
 
     /** {@return all pages as one} */
     public static PerformancePage read() throws IOException {
-        return new PerformancePage(String.join("\n", library().template, further().template, extensions().template));
+        return new PerformancePage(
+                String.join("\n", library().template, further().template, extensions().template, recipes().template));
     }
 
     static PerformancePage library() throws IOException {
@@ -108,6 +115,15 @@ public final class PerformancePage {
 
     static PerformancePage extensions() throws IOException {
         return read("extensions.md.in");
+    }
+
+    static PerformancePage recipes() throws IOException {
+        return read("recipes.md.in");
+    }
+
+    /** Returns the sentences below the table of the README, which repeat some cells of other parts. */
+    static PerformancePage readmeCosts() throws IOException {
+        return read("readme-costs.md.in");
     }
 
     /** Returns the table of the README, which repeats some cells of the page. */
@@ -155,7 +171,11 @@ public final class PerformancePage {
                 .replaceAll(place -> Matcher.quoteReplacement(
                         switch (place.group(1)) {
                             case "origin" -> origin(result);
-                            case "headline" -> Headline.sentence(result.results());
+                            case "headline" ->
+                                Headline.sentence(Stream.concat(Stream.of(result), repeat.stream())
+                                        .map(SuiteResult::results)
+                                        .toList());
+                            case "recipes" -> BesideRedis.sentence(result.results());
                             case "agreement" -> Headline.agreement(result, repeat);
                             case "warm-up" -> method.warmUp();
                             case "rotation" -> method.rotation();
@@ -174,11 +194,29 @@ public final class PerformancePage {
         if (place.startsWith(RATIO)) {
             return Cell.parse(place.substring(RATIO.length())).ratioIn(results).map(ratio -> Rounded.of(ratio) + "×");
         }
+        if (place.startsWith(LOSS)) {
+            String[] parts = place.substring(LOSS.length()).split(": ", 2);
+            return Optional.of(Cell.parse(parts[0])
+                    .in(results)
+                    .map(ours -> losses(ours, parts[1], results))
+                    .orElse(""));
+        }
         Cell cell = Cell.parse(place);
         return cell.in(results).map(figure -> {
             String number = cell.isRate ? Rounded.of(1e9 / figure.value()) : Rounded.of(figure.value(), figure.unit());
             return isBold(cell, figure, results) ? "**" + number + "**" : number;
         });
+    }
+
+    private static String losses(Figure ours, String words, Results results) {
+        String own = Rounded.of(ours.value(), ours.unit());
+        return results.figures().stream()
+                .filter(peer -> peer.measure() == ours.measure() && peer.size() == ours.size())
+                .filter(peer -> !NO_RIVALS.contains(peer.contender()) && peer.value() < ours.value())
+                .filter(peer -> !Rounded.of(peer.value(), peer.unit()).equals(own))
+                .map(peer -> " " + Contenders.name(peer.contender()) + " has a lower " + words + ": "
+                        + Rounded.of(peer.value(), peer.unit()) + ", where ours is " + own + ".")
+                .collect(Collectors.joining());
     }
 
     private static boolean isBold(Cell cell, Figure figure, Results results) {

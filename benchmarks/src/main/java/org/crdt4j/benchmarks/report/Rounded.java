@@ -11,6 +11,9 @@ final class Rounded {
 
     private static final MathContext PRECISION = new MathContext(2);
 
+    private static final List<String> WORDS =
+            List.of("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten");
+
     private Rounded() {}
 
     /** Formats a value, such as {@code 1.4 µs}. */
@@ -31,6 +34,18 @@ final class Rounded {
     /** Formats a number without a unit, such as {@code 6.3} or {@code 1,200}. */
     static String of(double exact) {
         return of(exact, Unit.COUNT);
+    }
+
+    /** Formats a range of ratios in whole numbers, such as {@code about four to six}. A ratio below 1 keeps its digits. */
+    static String about(double least, double most) {
+        boolean isInWords = least >= 1 && Math.round(most) <= WORDS.size();
+        String from = whole(least, isInWords);
+        String to = whole(most, isInWords);
+        return "about " + (from.equals(to) ? from : from + " to " + to);
+    }
+
+    private static String whole(double ratio, boolean isInWords) {
+        return isInWords ? WORDS.get((int) Math.round(ratio) - 1) : of(ratio < 1 ? ratio : (double) Math.round(ratio));
     }
 
     private static String digits(BigDecimal value) {

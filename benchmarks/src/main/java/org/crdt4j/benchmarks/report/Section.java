@@ -53,6 +53,8 @@ public enum Section {
     MEMBERS(Kind.PAGE, "Two members of a cluster"),
     /** The delays of requests at the nodes of a cluster. */
     REQUESTS(Kind.PAGE, "The slowest requests"),
+    /** The recipes beside Redis. */
+    RECIPES(Kind.PAGE, "The recipes at the sizes of a service"),
     /** The classes for late events. */
     EVENTS(Kind.PAGE, "An event among N live entries"),
     /** The calls of those classes that look at all entries. */

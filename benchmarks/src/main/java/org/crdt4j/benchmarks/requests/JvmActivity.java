@@ -16,7 +16,7 @@ import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 
 /** Counts what the whole JVM does during a phase, and what can therefore delay a request: collections, allocation and compilation. */
-final class JvmActivity {
+public final class JvmActivity {
 
     private record Counts(long collections, long bytes, long compilerMillis, long processorNanos) {
         static Counts now() {
@@ -35,7 +35,7 @@ final class JvmActivity {
     private Counts start = Counts.now();
 
     /** Starts to count. That loads many classes, so create it before the warm-up. */
-    JvmActivity() {
+    public JvmActivity() {
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             ((NotificationEmitter) collector).addNotificationListener((event, unused) -> collected(event), null, null);
         }
@@ -51,10 +51,15 @@ final class JvmActivity {
     }
 
     /** Forgets what has happened so far. */
-    void restart() {
+    public void restart() {
         start = Counts.now();
         pauseMillis.set(0);
         longestMillis.set(0);
+    }
+
+    /** {@return the longest pause of a garbage collection since the start or the restart} */
+    public long longestPauseNanos() {
+        return nanos(longestMillis.get());
     }
 
     /** Returns the figures since the start or the restart, in the format of {@link Results}. */
@@ -63,7 +68,7 @@ final class JvmActivity {
         JsonArray figures = new JsonArray();
         figures.add(Results.count(Measure.QUIET_COLLECTIONS, 0, contender, end.collections - start.collections));
         figures.add(Results.time(Measure.QUIET_PAUSES, 0, contender, nanos(pauseMillis.get())));
-        figures.add(Results.time(Measure.QUIET_LONGEST_PAUSE, 0, contender, nanos(longestMillis.get())));
+        figures.add(Results.time(Measure.QUIET_LONGEST_PAUSE, 0, contender, longestPauseNanos()));
         figures.add(Results.entry(Measure.QUIET_GARBAGE, 0, contender, end.bytes - start.bytes));
         figures.add(
                 Results.time(Measure.QUIET_COMPILER, 0, contender, nanos(end.compilerMillis - start.compilerMillis)));

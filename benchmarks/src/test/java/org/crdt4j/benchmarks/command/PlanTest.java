@@ -130,6 +130,7 @@ class PlanTest {
                             && part != PagePart.RECEIVED
                             && part != PagePart.MEMBERS
                             && part != PagePart.REQUESTS
+                            && part != PagePart.RECIPES
                             && part != PagePart.EVENTS
                             && part != PagePart.UPKEEP
                             && part != PagePart.BULK

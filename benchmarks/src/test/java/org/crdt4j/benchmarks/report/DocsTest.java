@@ -29,7 +29,7 @@ class DocsTest {
     @Test
     void page_isWhatTheStoredResultSays() throws IOException {
         List<Path> stale = new Docs(REPOSITORY).stale();
-        for (Path file : List.of(Docs.PAGE, Docs.CHART, Docs.FURTHER, Docs.EXTENSIONS)) {
+        for (Path file : List.of(Docs.PAGE, Docs.CHART, Docs.FURTHER, Docs.EXTENSIONS, Docs.RECIPES)) {
             assertFalse(stale.contains(file), "run ./crdt bench --docs and commit " + file);
         }
     }
@@ -46,6 +46,9 @@ class DocsTest {
         assertTrue(PerformancePage.library()
                 .cells()
                 .containsAll(PerformancePage.readmeTable().cells()));
+        assertTrue(PerformancePage.library()
+                .cells()
+                .containsAll(PerformancePage.readmeCosts().cells()));
     }
 
     @Test
@@ -82,6 +85,8 @@ class DocsTest {
         Files.copy(REPOSITORY.resolve(Docs.RESULTS).resolve("page.json"), results.resolve("page.json"));
         Files.writeString(
                 folder.resolve(Docs.README), "Before\n\n" + Docs.BEGIN + "\nold\n" + Docs.END + "\n\nAfter\n");
+        Files.createDirectories(folder.resolve(Docs.RECIPES).getParent());
+        Files.writeString(folder.resolve(Docs.RECIPES), Docs.BEGIN + Docs.END);
         Files.writeString(
                 results.resolve("workloads.json"),
                 SuiteResult.of(ReportTest.run(ReportTest.RAW)).json());

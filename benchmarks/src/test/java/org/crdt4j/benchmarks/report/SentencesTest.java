@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonParser;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.benchmarks.report.PerformancePage.Cell;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The sentences of the pages that are computed from the stored results. */
 class SentencesTest {
@@ -49,12 +52,72 @@ class SentencesTest {
     }
 
     @Test
-    void headline_hasTheRangeOfTheRatios_ifAllRowsAreMeasured() {
+    void headline_hasTheRangeOfAllWholeRuns_inWholeNumbers() {
+        Results first = readme("aaa", FIRST).results();
+        Results second = readme("bbb", 10, 4, 26, 900, 100, 25, 400, 900, 200, 16, 1_000, 900)
+                .results();
+        Results part = readme("aaa", 10, 2, 990).results();
         assertEquals(
-                "When it changes a state-based counter, set or map, crdt4j is 4 to 8.5 times as fast as Pekko"
-                        + " Distributed Data, and takes 4 to 10 times as long as plain Java, which replicates nothing.",
-                Headline.sentence(readme("aaa", FIRST).results()));
-        assertTrue(Headline.sentence(readme("aaa", 10, 2, 60).results()).endsWith("is not measured."));
+                "When it changes a state-based counter, set or map, crdt4j is about four to nine times as fast as Pekko"
+                        + " Distributed Data, and takes about four to ten times as long as plain Java, which replicates"
+                        + " nothing.",
+                Headline.sentence(List.of(first, part)));
+        String ofBoth = Headline.sentence(List.of(first, second));
+        assertTrue(ofBoth.matches(".* about three to nine times as fast .* about 3 to 13 times as long .*"), ofBoth);
+        assertTrue(Headline.sentence(List.of(part)).endsWith("is not measured."));
+    }
+
+    @Test
+    void range_neverRoundsALossUpToADraw() {
+        assertEquals("about 0.6 to 3", Rounded.about(0.6, 3.2));
+        assertEquals("about five", Rounded.about(4.6, 5.4));
+        assertEquals("about 12 to 130", Rounded.about(12.4, 127));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10000, is about four times as fast, met",
+        "25000, is about 1.6 times as fast, missed",
+        "45000, is about as fast, missed",
+        "120000, takes about three times as long, missed"
+    })
+    void recipes_areComparedWithRedis_whoeverWins(long allow, String words, String verdict) {
+        JsonArray entries = new JsonArray();
+        Map.of(Measure.RECIPE_ALLOW, allow, Measure.RECIPE_ONLINE, 5_000L, Measure.RECIPE_REVOKED, 1_000L)
+                .forEach((measure, ours) -> {
+                    entries.add(Results.time(measure, 0, "OURS", ours));
+                    entries.add(Results.time(measure, 0, "REDIS", 40_000));
+                });
+        entries.add(Results.time(Measure.RECIPE_AFTER_ENDS, 0, "OURS", allow));
+        entries.add(Results.time(Measure.RECIPE_BETWEEN_ENDS, 0, "OURS", 20_000));
+        Results results = new Results(entries);
+
+        String sentence = BesideRedis.sentence(results);
+        assertTrue(sentence.matches(".* about 8 to 40 times as fast .* rate limit " + words + "\\."), sentence);
+        assertEquals(
+                List.of("missed", verdict, verdict),
+                BesideRedis.aims(results).stream()
+                        .map(line -> line.substring(0, line.indexOf(':')))
+                        .toList());
+    }
+
+    @Test
+    void recipes_withoutFigures_sayThatTheyAreNotMeasured() {
+        Results none = readme("aaa", FIRST).results();
+        assertTrue(BesideRedis.sentence(none).endsWith("is not measured."));
+        assertEquals(List.of(), BesideRedis.aims(none));
+    }
+
+    @Test
+    void loss_namesEachLibraryWithALowerFigure_andNothingElse() {
+        JsonArray entries = new JsonArray();
+        Map.of("OURS", 360, "HAZELCAST", 330, "PEKKO", 690, "CASES", 26, "KOFRE", 359)
+                .forEach((contender, time) -> entries.add(Results.time(Measure.REQUEST_P999, 5, contender, time)));
+        entries.add(Results.time(Measure.REQUEST_P999, 6, "OURS", 900));
+        assertEquals(
+                "A. Hazelcast has a lower p99.9: 330 ns, where ours is 360 ns.",
+                new PerformancePage("A.{{loss REQUEST_P999 5: p99.9}}{{loss REQUEST_P999 6: other}}")
+                        .render(SuiteResult.of(run(Run.METHOD, "requests", "aaa", entries))));
     }
 
     @Test
