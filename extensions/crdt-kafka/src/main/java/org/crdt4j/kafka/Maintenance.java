@@ -33,6 +33,9 @@ final class Maintenance implements Runnable {
     private @Nullable Error error;
     final AtomicLong bundles = new AtomicLong();
 
+    /* set by tests */
+    volatile Runnable beforeRound = () -> {};
+
     Maintenance(
             Shards shards,
             BundleWriter writer,
@@ -63,6 +66,7 @@ final class Maintenance implements Runnable {
             attempt("a transaction of an earlier process cannot be ended", writer::begin);
         }
         while (!closed) {
+            beforeRound.run();
             boolean isDone = true;
             for (int partition : shards.partitions(shard -> shard.outbox().isBehind())) {
                 Shard shard = shards.peek(partition);
@@ -85,6 +89,10 @@ final class Maintenance implements Runnable {
 
     /* one bundle a round, so that a busy shard does not hold up the others */
     private void write(Shard shard) {
+        if (shard.hasStopped()) {
+            bundles.addAndGet(shard.outbox().rescue(writer) ? 1 : 0);
+            return;
+        }
         shard.outbox().catchUp(writer, shard.inbox);
         bundles.incrementAndGet();
         if (shard.outbox().isBehind()) {

@@ -58,6 +58,9 @@ final class Outbox {
 
     /* the last event number of each record in flight, in order */
     private final Deque<Long> sent = new ArrayDeque<>();
+    private final KeptChanges kept;
+    private long keptUpTo;
+    private long rescuedUpTo;
     private long taken;
     private long madeAtLastCheck;
     private long dropped;
@@ -77,7 +80,9 @@ final class Outbox {
             int epochId,
             @Nullable Clock clock,
             Runnable wakeWriter,
-            Executor receipts) {
+            Executor receipts,
+            KeptChanges kept) {
+        this.kept = kept;
         this.partition = partition;
         this.topic = topic;
         this.producers = producers;
@@ -142,6 +147,10 @@ final class Outbox {
             return false;
         }
         boolean follows = event.first() <= taken + 1 && event.origin().equals(identity);
+        if (event.last() > keptUpTo && event.isWhole() && event.origin().equals(identity)) {
+            kept.add(event);
+            keptUpTo = event.last();
+        }
         taken = event.last();
         if (behind) {
             hold(event);
@@ -213,6 +222,7 @@ final class Outbox {
     void fallBehind() {
         synchronized (this) {
             behind = true;
+            rescuedUpTo = 0;
             held = null; // a bundle that is being written may not be enough
         }
         wakeWriter.run();
@@ -263,6 +273,35 @@ final class Outbox {
         }
     }
 
+    /** Returns whether a replica that has stopped has no unconfirmed change that can still reach the log. */
+    synchronized boolean hasNothingToRescue() {
+        return unconfirmed() == 0
+                || (isBehind() && (truncatedSince != null || !kept.hasAnyAfter(confirmations.confirmed())));
+    }
+
+    /** Writes the kept changes of a replica that has stopped as one bundle, and returns whether there were any that it had not written yet. */
+    boolean rescue(BundleWriter writer) {
+        List<KeptChanges.Change> changes;
+        long last;
+        synchronized (this) {
+            changes = kept.after(confirmations.confirmed());
+            last = changes.isEmpty() ? 0 : changes.get(changes.size() - 1).last();
+            if (last <= rescuedUpTo) {
+                return false;
+            }
+            rescuedUpTo = last;
+        }
+        try {
+            Iterator<byte[]> messages =
+                    changes.stream().map(KeptChanges.Change::message).iterator();
+            writer.write(partition, null, ChangeKey.ofChange(epochId, last), messages);
+        } catch (RuntimeException | Error failure) {
+            fallBehind();
+            throw failure;
+        }
+        return true;
+    }
+
     /* Resumes single records after a bundle if possible, and returns the held changes. */
     private synchronized List<LocalEvent> release(long last, @Nullable VersionVector repaired) {
         List<LocalEvent> rest = held;
@@ -300,6 +339,7 @@ final class Outbox {
             while (!sent.isEmpty() && sent.peek() <= event) {
                 sent.remove();
             }
+            kept.dropUpTo(event);
         }
     }
 
@@ -322,6 +362,7 @@ final class Outbox {
     void end(RuntimeException reason) {
         synchronized (this) {
             stopped = true;
+            kept.dropUpTo(Long.MAX_VALUE);
         }
         confirmations.fail(reason);
     }

@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.kafka.Faults.Step;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An instance works fully again after a lack of heap or threads, or says that it does not. */
 @Tag("slow")
@@ -181,6 +184,45 @@ final class ShardShortageTest {
             Await.equal(2L, () -> shop.stats().opened());
             assertEquals(1, sold(shop));
             assertEquals(Optional.empty(), shop.threadFailure());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stoppedShard_storesTheChangesThatItsProducerHasLost_unlessTheyDidNotFit(boolean fit) throws Exception {
+        Gate upkeep = new Gate();
+        Random random = new Random(1);
+        List<byte[]> photos =
+                Stream.generate(() -> new byte[fit ? 1 : 200_000]).limit(10).toList();
+        photos.forEach(random::nextBytes);
+        KafkaObjectsBuilder small = builder("shop");
+        small.heap = 96 << 20;
+        try (KafkaObjects shop = small.open();
+                KafkaObjects other = builder("other").open()) {
+            assertEquals(List.of(0L, 0L), List.of(sold(shop), sold(other)));
+            Shard shard = shop.engine().shards.all().get(0);
+            shop.engine().maintenance.beforeRound = upkeep;
+            upkeep.awaitArrival();
+            Faults.arm(name, Step.SENDING);
+            CompletableFuture<Void> sales =
+                    shop.confirm(() -> IntStream.range(0, 20).forEach(any -> sell(shop)));
+            CompletableFuture<Void> all =
+                    shop.confirm(() -> shop.update("photos", tx -> photos.forEach(tx.<byte[]>list("photos")::add)));
+            Faults.arm(name, Step.JOINING);
+            other.<Item>set("items").add(new Item(name));
+            Await.until(shard::hasStopped);
+
+            upkeep.open();
+
+            sales.get(2, TimeUnit.MINUTES);
+            assertEquals(fit, all.handle((done, failure) -> failure == null).get(2, TimeUnit.MINUTES));
+            Await.equal(2L, () -> shop.stats().opened());
+            confirm(shop, () -> sell(shop));
+            assertEquals(21, sold(shop));
+            Await.equal(21L, () -> sold(other));
+            assertEquals(fit ? 10 : 0, other.list("photos").size());
+        } finally {
+            upkeep.open();
         }
     }
 
