@@ -15,6 +15,7 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.crdt4j.replica.store.SyncRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 final class HeapShortageTest {
 
-    /** How many readings of a clock still succeed before one throws; negative for all. */
+    /** How many readings of a clock or a rule still succeed before one throws; negative for all. */
     private int readingsLeft = -1;
 
     private long reading() {
@@ -32,8 +33,16 @@ final class HeapShortageTest {
         return 1_800_000_000_000L;
     }
 
+    /* The replica asks this rule before it changes each object, so an error there comes between two objects of a transaction. */
     private ReplicaBuilder builder(String name) {
         return Replica.builder(name)
+                .rules(new SyncRules() {
+                    @Override
+                    public boolean waitForTheWhole() {
+                        reading();
+                        return super.waitForTheWhole();
+                    }
+                })
                 .timeToLive("cart/", Duration.ofHours(1))
                 .time(() -> Instant.ofEpochMilli(reading()))
                 .ticker(this::reading);
@@ -59,6 +68,13 @@ final class HeapShortageTest {
                 replica.counter("orders").value());
     }
 
+    private Replica copyOf(Storage disk) {
+        InMemoryStorage copy = new InMemoryStorage();
+        disk.loadSnapshot().ifPresent(copy::replaceBy);
+        disk.loadRecords().forEach(copy::append);
+        return builder("pod").storage(copy).open();
+    }
+
     @Test
     void interruptedMerge_stopsTheReplica_orLeavesNoHoleInItsStorage() {
         List<byte[]> pushes = pushesOfAnOrder();
@@ -80,6 +96,7 @@ final class HeapShortageTest {
                 replica.close();
                 replica = builder("pod").storage(disk).open();
             }
+            assertEquals(contentOf(copyOf(disk)), contentOf(replica), "the memory is ahead, at reading " + point);
             pushes.forEach(replica::receive);
             replica.close();
             try (Replica reopened = builder("pod").storage(disk).open()) {
