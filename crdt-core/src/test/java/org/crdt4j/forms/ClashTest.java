@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -75,6 +76,8 @@ class ClashTest {
         T other = subject.type().create(PlainTypes.context(1));
         subject.changes().get(0).accept(one, 1);
         subject.changes().get(0).accept(other, 7 + (subject.type().name().endsWith("(text)") ? 1 : 0));
+        assertFalse(Arrays.equals(CODEC.save(one), CODEC.save(other)), () -> "the first change of " + subject.type().name() + " in PlainTypes.stateBased() has to depend on its number."
+ + " If it cannot, add the name to the exceptions in ClashTest.withContents()");
         assertRefused(one, other);
     }
 

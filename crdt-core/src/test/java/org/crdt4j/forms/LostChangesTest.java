@@ -263,7 +263,7 @@ class LostChangesTest {
                     classes.get(method.getDeclaringClass())
                             .getMethod(method.getName(), method.getParameterTypes())
                             .isAnnotatedWith(CheckReturnValue.class),
-                    method.toString());
+                    () -> method + " only prepares an operation, so it needs @CheckReturnValue");
         }
     }
 }

@@ -58,6 +58,7 @@ final class ShortHoldsTest {
     private static final int DIVISOR = 256;
     private static final int PART = BatchLimits.STANDARD.partDots() / DIVISOR;
 
+    private static final String WITHOUT_MANY_VALUES = ".*(counter|flag|register|text)|distinct-count.*|reservations";
     private static final Map<String, BiConsumer<ReplicaObjects, List<CountedKey>>> TYPES = new LinkedHashMap<>();
 
     private final HeldEntries held = new HeldEntries();
@@ -124,9 +125,10 @@ final class ShortHoldsTest {
                         TypeRows.stateBased().stream().map(CrdtType::name),
                         TypeRows.operationBased().stream().map(OpType::name))
                 .filter(type -> !TYPES.containsKey(type))
-                .filter(type -> !type.matches(".*(counter|flag|register|text)|distinct-count.*|reservations"))
+                .filter(type -> !type.matches(WITHOUT_MANY_VALUES))
                 .collect(Collectors.toSet());
-        assertEquals(Set.of(), others);
+        assertEquals(Set.of(), others, "add a line that fills each of these types to the static block of ShortHoldsTest."
+ + " If a type cannot hold many values of the application, add its name to ShortHoldsTest.WITHOUT_MANY_VALUES instead");
     }
 
     @ParameterizedTest

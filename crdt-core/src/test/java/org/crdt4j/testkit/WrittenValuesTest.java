@@ -41,6 +41,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class WrittenValuesTest {
 
+    private static final String WITH_ONE_VALUE_OR_A_SUMMARY = ".*(flag|(last-writer-wins|max|min)-register|distinct-count.*|reservations)";
+
     private static final int PEOPLE = 3;
     private static final int STEPS = 50;
     private static final String KEY = "held";
@@ -97,9 +99,10 @@ class WrittenValuesTest {
                 .forEach(unchecked::add);
         holders().forEach(holder -> unchecked.remove(holder.type()));
         unchecked.removeIf(
-                name -> name.matches(".*(flag|(last-writer-wins|max|min)-register|distinct-count.*|reservations)"));
+                name -> name.matches(WITH_ONE_VALUE_OR_A_SUMMARY));
 
-        assertEquals(Set.of(), unchecked);
+        assertEquals(Set.of(), unchecked, "add a line to Holders that says how each of these types adds and shows values."
+ + " If a type keeps only one value or a summary, add its name to WrittenValuesTest.WITH_ONE_VALUE_OR_A_SUMMARY instead");
     }
 
     private static final class People<T> {
