@@ -36,6 +36,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.replica.BuiltinTypes;
 import org.crdt4j.sequence.Text;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -95,6 +96,21 @@ class SerializersTest {
     @ValueSource(strings = {"java", "kryo", "kryo-registered"})
     void recordedForms_areRead(String host) throws IOException {
         SampleFiles.check(Path.of("src/test/resources/serial-forms/0.6.0", host + ".gz"), Host.named(host), 1);
+    }
+
+    @Test
+    void everyBuiltInType_hasItsRowsInTheTableOfForms() {
+        List<Object> values = new ArrayList<>();
+        BuiltinTypes.all().forEach(type -> {
+            values.add(type.create(PlainTypes.context(1)));
+            values.add(type.bottom());
+        });
+        BuiltinTypes.operationBased().forEach(type -> values.add(type.create()));
+        for (Object value : values) {
+            assertTrue(
+                    FormTable.numberOf(value) >= 0,
+                    () -> value.getClass().getName() + " needs a row at the end of FormTable.ROWS");
+        }
     }
 
     /** Java serialization confuses references to an inherited method, such as the {@code ::merge} of two types in one Spark job. */
