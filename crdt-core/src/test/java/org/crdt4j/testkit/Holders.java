@@ -90,6 +90,9 @@ final class Holders {
 
     private static final int FIRST_CHARACTER = 0x4E00;
 
+    /* In these types, a write replaces the values that its author sees. */
+    private static final String OVERWRITING = ".*multi-value.*";
+
     private final List<Holder<?>> all = new ArrayList<>();
 
     private Holders() {}
@@ -110,7 +113,7 @@ final class Holders {
             ObjIntConsumer<T> write,
             ObjIntConsumer<T> remove,
             Function<T, Collection<Integer>> read) {
-        all.add(new Holder<>(type, placement, write, remove, read, type.contains("multi-value")));
+        all.add(new Holder<>(type, placement, write, remove, read, type.matches(OVERWRITING)));
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void alone(

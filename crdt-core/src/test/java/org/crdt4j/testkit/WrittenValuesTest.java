@@ -158,7 +158,7 @@ class WrittenValuesTest {
                         written.containsAll(shown),
                         () -> name + ": only " + written + " were written, but there is " + shown);
                 authors.forEach((own, author) ->
-                        assertTrue(author != person || shown.contains(own), () -> name + ": the author lacks " + own));
+                        assertTrue(author != person || shown.contains(own), () -> name + ": the author lacks " + own + ". If a write to this type is meant to replace the earlier values, add its name to Holders.OVERWRITING"));
             }
             exchangeAll();
             List<Integer> expected = authors.keySet().stream().sorted().toList();
