@@ -76,8 +76,11 @@ class ClashTest {
         T other = subject.type().create(PlainTypes.context(1));
         subject.changes().get(0).accept(one, 1);
         subject.changes().get(0).accept(other, 7 + (subject.type().name().endsWith("(text)") ? 1 : 0));
-        assertFalse(Arrays.equals(CODEC.save(one), CODEC.save(other)), () -> "the first change of " + subject.type().name() + " in PlainTypes.stateBased() has to depend on its number."
- + " If it cannot, add the name to the exceptions in ClashTest.withContents()");
+        assertFalse(
+                Arrays.equals(CODEC.save(one), CODEC.save(other)),
+                () -> "the first change of " + subject.type().name()
+                        + " in PlainTypes.stateBased() has to depend on its number."
+                        + " If it cannot, add the name to the exceptions in ClashTest.withContents()");
         assertRefused(one, other);
     }
 

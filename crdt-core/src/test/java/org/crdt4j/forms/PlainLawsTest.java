@@ -52,8 +52,14 @@ class PlainLawsTest {
         Set<String> tried = new HashSet<>();
         PlainTypes.stateBased().forEach(each -> tried.add(each.type().name()));
         PlainTypes.operationBased().forEach(each -> tried.add(each.type().name()));
-        BuiltinTypes.all().forEach(type -> assertTrue(tried.contains(type.name()), () -> type.name() + " needs its changes in PlainTypes.stateBased()"));
-        BuiltinTypes.operationBased().forEach(type -> assertTrue(tried.contains(type.name()), () -> type.name() + " needs its changes in PlainTypes.operationBased()"));
+        BuiltinTypes.all()
+                .forEach(type -> assertTrue(
+                        tried.contains(type.name()),
+                        () -> type.name() + " needs its changes in PlainTypes.stateBased()"));
+        BuiltinTypes.operationBased()
+                .forEach(type -> assertTrue(
+                        tried.contains(type.name()),
+                        () -> type.name() + " needs its changes in PlainTypes.operationBased()"));
     }
 
     @ParameterizedTest

@@ -211,8 +211,12 @@ class AuditLockTest {
     @Test
     void kinds_includeEveryStateBasedType() {
         List<String> tested = kinds().map(Kind::toString).toList();
-        TypeRows.stateBased().forEach(type -> assertTrue(tested.contains(type.name()), () -> type.name()
- + " needs a line in AuditLockTest.kinds(): read(...) if it holds many elements of the application, or else other(...)"));
+        TypeRows.stateBased()
+                .forEach(
+                        type -> assertTrue(
+                                tested.contains(type.name()),
+                                () -> type.name()
+                                        + " needs a line in AuditLockTest.kinds(): read(...) if it holds many elements of the application, or else other(...)"));
     }
 
     /* Fingerprints follow the changes beyond 128 dots, and a range ends at 20,000 elements. */

@@ -73,7 +73,8 @@ class CatalogueTest {
         assertTrue(
                 source.contains(" " + className(type) + "LawsTest.")
                         || source.contains("(" + className(type) + "LawsTest."),
-                () -> type.name() + " needs its operations in SmallScopeTest, with the subject of " + className(type) + "LawsTest");
+                () -> type.name() + " needs its operations in SmallScopeTest, with the subject of " + className(type)
+                        + "LawsTest");
     }
 
     @ParameterizedTest

@@ -40,7 +40,8 @@ class OperationCatalogueTest {
     @MethodSource("types")
     void hasLaws(OpType<?, ?, ?> type) throws IOException {
         List<Path> found = tests(path -> path.endsWith(className(type) + "LawsTest.java"));
-        assertEquals(1, found.size(), () -> type.name() + " needs one " + className(type) + "LawsTest.java, found " + found);
+        assertEquals(
+                1, found.size(), () -> type.name() + " needs one " + className(type) + "LawsTest.java, found " + found);
         String source = Files.readString(found.get(0));
         boolean hasTwoFlavours = className(type).startsWith("Op");
         assertTrue(
@@ -82,7 +83,10 @@ class OperationCatalogueTest {
         List<String> rows = rows(name);
         assertFalse(rows.isEmpty(), () -> "docs/types/README.md needs a row with " + name);
         if (name.startsWith("Op")) {
-            assertTrue(rows.get(0).contains("| `" + name.substring(2) + "` |"), () -> "in docs/types/README.md, " + name + " belongs in the row of " + name.substring(2) + ", but is in " + rows.get(0));
+            assertTrue(
+                    rows.get(0).contains("| `" + name.substring(2) + "` |"),
+                    () -> "in docs/types/README.md, " + name + " belongs in the row of " + name.substring(2)
+                            + ", but is in " + rows.get(0));
         }
     }
 }

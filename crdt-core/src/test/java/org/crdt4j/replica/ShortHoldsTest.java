@@ -127,8 +127,11 @@ final class ShortHoldsTest {
                 .filter(type -> !TYPES.containsKey(type))
                 .filter(type -> !type.matches(WITHOUT_MANY_VALUES))
                 .collect(Collectors.toSet());
-        assertEquals(Set.of(), others, "add a line that fills each of these types to the static block of ShortHoldsTest."
- + " If a type cannot hold many values of the application, add its name to ShortHoldsTest.WITHOUT_MANY_VALUES instead");
+        assertEquals(
+                Set.of(),
+                others,
+                "add a line that fills each of these types to the static block of ShortHoldsTest."
+                        + " If a type cannot hold many values of the application, add its name to ShortHoldsTest.WITHOUT_MANY_VALUES instead");
     }
 
     @ParameterizedTest

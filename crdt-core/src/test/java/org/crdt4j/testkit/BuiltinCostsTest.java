@@ -108,7 +108,8 @@ class BuiltinCostsTest {
                 .flatMap(heading -> rows.stream()
                         .filter(row -> List.of(row.get(0).split(", ")).contains(heading)))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("the table under \"Costs\" on a page in docs/types needs a row for " + heading(type)));
+                .orElseThrow(() -> new AssertionError(
+                        "the table under \"Costs\" on a page in docs/types needs a row for " + heading(type)));
     }
 
     /* The lines of the section "Costs" of each page in docs/types. */

@@ -41,7 +41,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class WrittenValuesTest {
 
-    private static final String WITH_ONE_VALUE_OR_A_SUMMARY = ".*(flag|(last-writer-wins|max|min)-register|distinct-count.*|reservations)";
+    private static final String WITH_ONE_VALUE_OR_A_SUMMARY =
+            ".*(flag|(last-writer-wins|max|min)-register|distinct-count.*|reservations)";
 
     private static final int PEOPLE = 3;
     private static final int STEPS = 50;
@@ -98,11 +99,13 @@ class WrittenValuesTest {
                         BuiltinTypes.operationBased().stream().map(OpType::name))
                 .forEach(unchecked::add);
         holders().forEach(holder -> unchecked.remove(holder.type()));
-        unchecked.removeIf(
-                name -> name.matches(WITH_ONE_VALUE_OR_A_SUMMARY));
+        unchecked.removeIf(name -> name.matches(WITH_ONE_VALUE_OR_A_SUMMARY));
 
-        assertEquals(Set.of(), unchecked, "add a line to Holders that says how each of these types adds and shows values."
- + " If a type keeps only one value or a summary, add its name to WrittenValuesTest.WITH_ONE_VALUE_OR_A_SUMMARY instead");
+        assertEquals(
+                Set.of(),
+                unchecked,
+                "add a line to Holders that says how each of these types adds and shows values."
+                        + " If a type keeps only one value or a summary, add its name to WrittenValuesTest.WITH_ONE_VALUE_OR_A_SUMMARY instead");
     }
 
     private static final class People<T> {
@@ -157,8 +160,11 @@ class WrittenValuesTest {
                 assertTrue(
                         written.containsAll(shown),
                         () -> name + ": only " + written + " were written, but there is " + shown);
-                authors.forEach((own, author) ->
-                        assertTrue(author != person || shown.contains(own), () -> name + ": the author lacks " + own + ". If a write to this type is meant to replace the earlier values, add its name to Holders.OVERWRITING"));
+                authors.forEach(
+                        (own, author) -> assertTrue(
+                                author != person || shown.contains(own),
+                                () -> name + ": the author lacks " + own
+                                        + ". If a write to this type is meant to replace the earlier values, add its name to Holders.OVERWRITING"));
             }
             exchangeAll();
             List<Integer> expected = authors.keySet().stream().sorted().toList();

@@ -45,6 +45,9 @@ final class TypeRowsTest {
         TypeRows.ROWS.forEach(row -> classes.remove(row.objects()));
 
         // The application defines the lattice of a variable, and a field only forwards to the object in it.
-        assertEquals(Set.of(LatticeVariable.class, FieldObject.class), classes, "each further class needs a row in TypeRows.ROWS");
+        assertEquals(
+                Set.of(LatticeVariable.class, FieldObject.class),
+                classes,
+                "each further class needs a row in TypeRows.ROWS");
     }
 }
