@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.crdt4j.spaces.socket.Handshake;
@@ -19,18 +20,25 @@ import org.jspecify.annotations.Nullable;
 final class JettyWire implements FrameHandler, Wire {
 
     private final Links links;
+    private final StalledSockets stalled;
     private @Nullable Handshake handshake;
     private volatile @Nullable CoreSession socket;
     private volatile @Nullable Link link;
     private volatile boolean writing;
+
+    /* what the watch for stalled sockets reads */
+    private volatile boolean awaitsFrame = true;
+    private final AtomicLong frames = new AtomicLong();
+    private final AtomicLong writes = new AtomicLong();
 
     /* whether the message that is arriving is a text; its further frames do not say so */
     private volatile boolean isInText;
 
     private final Callback whenWritten = Callback.from(this::written, failure -> lost());
 
-    JettyWire(Links links, Handshake handshake) {
+    JettyWire(Links links, Handshake handshake, StalledSockets stalled) {
         this.links = links;
+        this.stalled = stalled;
         this.handshake = handshake;
     }
 
@@ -38,14 +46,31 @@ final class JettyWire implements FrameHandler, Wire {
     public void onOpen(CoreSession opened, Callback callback) {
         socket = opened;
         link = links.link(this);
-        callback.succeeded();
-        link().open(Objects.requireNonNull(handshake));
-        handshake = null;
-        opened.demand();
+        awaitsFrame = false;
+        try {
+            callback.succeeded();
+            link().open(Objects.requireNonNull(handshake));
+            handshake = null;
+            awaitsFrame = true;
+            opened.demand();
+        } catch (Error error) {
+            link().failed(error);
+        }
     }
 
+    /* Jetty needs heap to close a socket after an error, and otherwise leaves it open and unread. */
     @Override
     public void onFrame(Frame frame, Callback callback) {
+        awaitsFrame = false;
+        frames.incrementAndGet();
+        try {
+            take(frame, callback);
+        } catch (Error error) {
+            link().failed(error);
+        }
+    }
+
+    private void take(Frame frame, Callback callback) {
         switch (frame.getOpCode()) {
             case OpCode.BINARY, OpCode.TEXT, OpCode.CONTINUATION -> {
                 if (frame.getOpCode() != OpCode.CONTINUATION) {
@@ -72,6 +97,7 @@ final class JettyWire implements FrameHandler, Wire {
     }
 
     private void next(Callback handled) {
+        awaitsFrame = true;
         handled.succeeded();
         socket().demand();
     }
@@ -88,6 +114,7 @@ final class JettyWire implements FrameHandler, Wire {
     @Override
     public void onClosed(CloseStatus status, Callback callback) {
         lost();
+        stalled.remove(this);
         callback.succeeded();
     }
 
@@ -108,10 +135,29 @@ final class JettyWire implements FrameHandler, Wire {
 
     private void written() {
         writing = false;
+        writes.incrementAndGet();
         link().written();
     }
 
-    private void lost() {
+    boolean awaitsFrame() {
+        return awaitsFrame;
+    }
+
+    boolean isWriting() {
+        return writing;
+    }
+
+    /** Returns how many frames have arrived. */
+    long frames() {
+        return frames.get();
+    }
+
+    /** Returns how many messages have been written. */
+    long writes() {
+        return writes.get();
+    }
+
+    void lost() {
         Link opened = link;
         if (opened != null) {
             opened.lost();

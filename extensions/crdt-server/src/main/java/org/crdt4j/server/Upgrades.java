@@ -31,11 +31,13 @@ final class Upgrades extends Handler.Abstract {
 
     private final List<Map.Entry<String, Links>> longestFirst;
     private final Origins origins;
+    private final StalledSockets stalled;
     private final Handshaker handshaker = Handshaker.newInstance();
     private final WebSocketComponents components = new WebSocketComponents();
     private final Configuration.ConfigurationCustomizer sockets = new Configuration.ConfigurationCustomizer();
 
-    Upgrades(Map<String, Links> endpoints, Origins origins) {
+    Upgrades(Map<String, Links> endpoints, Origins origins, StalledSockets stalled) {
+        this.stalled = stalled;
         this.longestFirst = endpoints.entrySet().stream()
                 .sorted(Comparator.comparingInt(entry -> -entry.getKey().length()))
                 .toList();
@@ -86,7 +88,9 @@ final class Upgrades extends Handler.Abstract {
                 // A browser that has offered subprotocols drops a socket without one. The servers on Node.js take the
                 // first.
                 upgrade.getSubProtocols().stream().findFirst().ifPresent(answer::setAcceptedSubProtocol);
-                return new JettyWire(links, handshake);
+                JettyWire wire = new JettyWire(links, handshake, stalled);
+                stalled.add(wire, request.getConnectionMetaData().getConnection().getEndPoint());
+                return wire;
             }
         };
         return handshaker.upgradeRequest(negotiator, withoutAddress(request), response, callback, components, sockets);

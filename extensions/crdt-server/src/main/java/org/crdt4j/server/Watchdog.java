@@ -11,14 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts Jetty's connector on the same port if its acceptor or a selector has ended. A lack of heap can end them at places that Jetty does not
- * let us guard. The clients then reconnect. Thread-safe.
+ * let us guard. The clients then reconnect. It also looks for {@link StalledSockets}. Thread-safe.
  */
 final class Watchdog implements AutoCloseable {
 
     /** After so many rounds without a sign of life, a thread counts as ended. Rounds do not pass while the whole process is paused. */
     static final int SILENT_ROUNDS = 10;
 
-    private static final System.Logger LOGGER = System.getLogger("org.crdt4j.server");
+    static final System.Logger LOGGER = System.getLogger("org.crdt4j.server");
+
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final long CLOSING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -26,6 +27,7 @@ final class Watchdog implements AutoCloseable {
     private final String restarting = "listening on the port again";
 
     private final WatchedConnector connector;
+    private final StalledSockets stalled;
     private final int port;
     private final ThreadFailure failure;
     private final Workers threads;
@@ -44,7 +46,8 @@ final class Watchdog implements AutoCloseable {
     private volatile boolean isInterrupted;
 
     /** Begins to watch a connector that has been started. */
-    Watchdog(WatchedConnector connector, ThreadFailure failure) {
+    Watchdog(WatchedConnector connector, StalledSockets stalled, ThreadFailure failure) {
+        this.stalled = stalled;
         this.connector = connector;
         this.port = connector.getLocalPort();
         this.failure = failure;
@@ -72,6 +75,8 @@ final class Watchdog implements AutoCloseable {
             isDown = true;
             isRestarting = true;
             silentRounds = 0;
+        } else if (silentRounds == 0 && !connector.lacksThreads()) {
+            stalled.check(connector.selectors());
         }
     }
 

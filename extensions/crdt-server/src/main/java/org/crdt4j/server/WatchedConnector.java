@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import java.io.IOException;
 import java.nio.channels.SelectableChannel;
 import java.util.Collection;
@@ -80,6 +81,11 @@ final class WatchedConnector extends ServerConnector {
     /** Returns whether the port or a selector is closed, which Jetty never undoes. */
     boolean isBroken() {
         return !isOpen() || selectors().stream().anyMatch(ProbedSelector::isClosed);
+    }
+
+    /** Returns whether work waits for a thread. A socket that is not served may then only be waiting for its turn. */
+    boolean lacksThreads() {
+        return getExecutor() instanceof QueuedThreadPool pool && pool.getQueueSize() > 0;
     }
 
     /** Returns whether the acceptor and all selectors have shown a sign of life since the last call. */

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.eclipse.jetty.io.EndPoint;
+import java.util.Objects;
+import java.nio.channels.SelectionKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -128,6 +131,50 @@ final class ShortagesTest {
         } finally {
             end.complete(null);
         }
+    }
+
+    @Test
+    void socketThatJettyNoLongerReads_isClosed_whileASilentOneStays() throws IOException {
+        try (Socket stalled = openDocument("stalled");
+                Socket silent = openDocument("silent")) {
+            SelectionKey key = keyOf(stalled);
+            Await.until("Jetty waits for a frame", () -> key.interestOps() == SelectionKey.OP_READ);
+
+            key.interestOps(0);
+
+            Await.until("the editor is gone", () -> {
+                server.watchdog().check();
+                return editors.sessions("stalled") == 0;
+            });
+            awaitEnd(stalled);
+            assertTrue(keyOf(silent).isValid());
+            assertEquals(1, editors.sessions("silent"));
+        }
+    }
+
+    /* Asks for a document as y-websocket does. */
+    private Socket openDocument(String name) throws IOException {
+        Socket socket = connect();
+        String request = "GET /" + name + " HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+                + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: c2l4dGVlbiBieXRlcyBvaw==\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+        assertEquals('H', socket.getInputStream().read());
+        byte[] maskedStateVector = {(byte) 0x82, (byte) 0x84, 0, 0, 0, 0, 0, 0, 1, 0};
+        socket.getOutputStream().write(maskedStateVector);
+        Await.until("the document is open", () -> editors.sessions(name) == 1);
+        return socket;
+    }
+
+    private SelectionKey keyOf(Socket client) {
+        EndPoint socket = server.connector().getConnectedEndPoints().stream()
+                .filter(each -> client.getLocalSocketAddress().equals(each.getRemoteSocketAddress()))
+                .findFirst()
+                .orElseThrow();
+        return server.connector().selectors().stream()
+                .map(each -> ((SelectableChannel) socket.getTransport()).keyFor(each.getSelector()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

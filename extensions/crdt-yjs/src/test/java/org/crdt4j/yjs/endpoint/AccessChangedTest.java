@@ -4,6 +4,7 @@ package org.crdt4j.yjs.endpoint;
 import static org.crdt4j.faults.Processes.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.crdt4j.spaces.threads.ThreadFailure;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class AccessChangedTest {
 
     private final Processes processes = new Processes(new MemoryStore());
-    private final Workers threads = Workers.unlimited("browser");
+    private final Workers threads = Workers.unlimited("browser", new ThreadFailure("the test", "Repeat it"));
     private volatile Function<YRequest, YGrant> access;
     private final YEditors editors = YEditors.builder(processes.start().spaces())
             .access(request -> access.apply(request))
