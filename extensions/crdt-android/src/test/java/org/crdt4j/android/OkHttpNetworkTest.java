@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import okhttp3.OkHttpClient;
 import org.crdt4j.server.SocketServer;
 import org.crdt4j.spaces.Space;
@@ -42,6 +43,8 @@ final class OkHttpNetworkTest {
         final List<Integer> sizes = new CopyOnWriteArrayList<>();
         final CompletableFuture<Void> closed = new CompletableFuture<>();
         final CompletableFuture<Void> reading = new CompletableFuture<>();
+        final AtomicInteger calls = new AtomicInteger();
+        volatile boolean lacksHeapOnce;
         private final int limit;
 
         Session(int limit) {
@@ -55,6 +58,9 @@ final class OkHttpNetworkTest {
 
         @Override
         public void receive(byte[] message) {
+            if (calls.incrementAndGet() == 1 && lacksHeapOnce) {
+                throw new OutOfMemoryError("Java heap space");
+            }
             done(reading);
             sizes.add(message.length);
         }
@@ -103,6 +109,21 @@ final class OkHttpNetworkTest {
             connection.close(1000, "");
             done(atServer.closed);
             done(atClient.closed);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void afterAMessageWithoutHeap_noLaterOnePasses_andTheConnectionEnds() {
+        atClient.lacksHeapOnce = true;
+        atClient.reading.complete(null);
+        try (SocketServer server = plainServer()) {
+            done(network(server.port()).connect("ann", atClient));
+            done(toClient).send(new byte[1]);
+            done(toClient).send(new byte[2]);
+            done(atClient.closed);
+            done(atServer.closed);
+            assertEquals(1, atClient.calls.get());
         }
     }
 

@@ -28,7 +28,7 @@ public interface ClientNetwork {
         return new JdkNetwork(server, null);
     }
 
-    /** Like {@link #webSocket(URI)}, with an HTTP client that has your certificates or proxy. */
+    /** Like {@link #webSocket(URI)}, with an HTTP client that has your certificates or proxy. A lack of heap can end the thread of an HTTP client of the JDK. The other form then creates a new one, but with this form the device stays offline until you open its spaces with another client. */
     static ClientNetwork webSocket(URI server, HttpClient http) {
         return new JdkNetwork(server, Objects.requireNonNull(http, "http"));
     }

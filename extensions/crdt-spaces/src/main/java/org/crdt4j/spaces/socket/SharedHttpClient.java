@@ -31,6 +31,10 @@ final class SharedHttpClient {
         return client;
     }
 
+    static synchronized List<Thread> selectors() {
+        return selectors;
+    }
+
     /* A new thread joins the group of the thread that creates it. */
     private static List<Thread> allSelectors() {
         Thread[] threads = new Thread[2 * Thread.activeCount() + 16];
