@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers and devices whose pools and stores throw an {@link OutOfMemoryError} at chosen calls, or whose threads cannot be started. */
 @Tag("slow")
+@SuppressWarnings("try") // a refusal of threads only has to last for its block
 final class LackOfHeapTest {
 
     private static final String CART = "cart";

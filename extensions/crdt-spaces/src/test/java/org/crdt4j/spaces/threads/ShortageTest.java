@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Pools, queues and timers in a lack of heap or threads. */
+@SuppressWarnings("try") // a refusal of threads only has to last for its block
 final class ShortageTest {
 
     private static final String NAME = "shortage-test";
