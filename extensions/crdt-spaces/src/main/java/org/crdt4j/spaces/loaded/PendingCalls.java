@@ -21,8 +21,8 @@ public final class PendingCalls implements Executor {
     private final Executor callbacks;
     private final AtomicInteger tasks = new AtomicInteger();
 
-    /* The first use of a thread-local variable by a thread needs heap. */
-    private final Runnable prepareThread = () -> CALLING.set(CALLING.get());
+    /* The first use of a thread-local variable by a thread needs heap. Later ones find its entry. */
+    private final Runnable prepareThread = CALLING::get;
     private final Runnable forgetEmptyQueues = this::forgetEmptyQueues;
 
     /* The queues of replaced spaces that still have calls. The last of these move the listeners to the successor. */
