@@ -138,8 +138,9 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     }
 
     /** Leaves the calls of this thread to the next change or tick, without allocating. It ends the delivery if the argument is true. */
+    @SuppressWarnings("ThreadPriorityCheck") // waiting in the queue of the lock needs heap
     final void interrupt(boolean isOwnDelivery) {
-        while (!lock.tryLock()) { // waiting in the lock's queue needs heap
+        while (!lock.tryLock()) {
             Thread.yield();
         }
         try {
