@@ -94,11 +94,6 @@ public final class Workers implements Executor {
         Timer.SHARED.poolOpened();
     }
 
-    /** Creates a pool whose failures are only logged. */
-    public Workers(String name, int limit) {
-        this(name, limit, ThreadFailure.UNOWNED);
-    }
-
     private Workers(String name, int limit, ThreadFailure failure, long keepAliveNanos) {
         this.name = name;
         this.limit = limit;
@@ -111,11 +106,6 @@ public final class Workers implements Executor {
     /** Returns a pool without a limit, for tasks that consist of code of the application. */
     public static Workers unlimited(String name, ThreadFailure failure) {
         return new Workers(name, Integer.MAX_VALUE, failure);
-    }
-
-    /** Returns a pool without a limit, whose failures are only logged. */
-    public static Workers unlimited(String name) {
-        return new Workers(name, Integer.MAX_VALUE);
     }
 
     /** Returns the pool for the delays and timeouts of code that has no pool. It has no limit, only logs failures, and must not be closed. */

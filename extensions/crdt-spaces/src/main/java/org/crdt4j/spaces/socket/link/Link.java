@@ -52,7 +52,7 @@ public final class Link implements SocketConnection {
     private volatile boolean isBroken;
 
     private final Runnable afterWrite = this::afterWrite;
-    private final Runnable afterLoss = () -> end(GOING_AWAY, "the connection is lost");
+    private final Runnable afterLoss = this::afterLoss;
     private final SerialQueue queue = SerialQueue.direct(this::failed);
     private final Queue<byte[]> unwritten = new ArrayDeque<>(2);
     private long unwrittenBytes;
@@ -260,6 +260,10 @@ public final class Link implements SocketConnection {
     /** Notes that the socket has closed or failed. */
     public void lost() {
         execute(afterLoss);
+    }
+
+    private void afterLoss() {
+        end(GOING_AWAY, "the connection is lost");
     }
 
     void secondPassed() {
