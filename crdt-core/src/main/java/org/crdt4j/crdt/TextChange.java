@@ -37,11 +37,14 @@ public record TextChange(List<Splice> splices) {
      * Applies the change to a text, for instance that of an editor.
      *
      * @param text the text before the change; updated in place
-     * @throws StringIndexOutOfBoundsException if the text does not match the state before the change
+     * @throws StringIndexOutOfBoundsException if the text is too short for a splice; the splices before that one stay applied
      */
     public void applyTo(StringBuilder text) {
         for (Splice splice : splices) {
-            Objects.checkFromIndexSize(splice.index, splice.removed, text.length());
+            if (splice.removed > text.length() - splice.index) {
+                throw new StringIndexOutOfBoundsException("cannot replace " + splice.removed + " units at index "
+                        + splice.index + " in a text of length " + text.length());
+            }
             text.replace(splice.index, splice.index + splice.removed, splice.inserted);
         }
     }
