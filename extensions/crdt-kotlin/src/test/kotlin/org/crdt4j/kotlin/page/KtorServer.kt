@@ -10,6 +10,7 @@ import io.ktor.server.request.queryString
 import io.ktor.server.routing.Route
 import io.ktor.server.routing.application
 import io.ktor.server.routing.routing
+import io.ktor.server.websocket.WebSocketServerSession
 import io.ktor.server.websocket.WebSockets
 import io.ktor.server.websocket.webSocket
 import io.ktor.websocket.CloseReason
@@ -42,26 +43,31 @@ fun Route.endpoint(path: String, endpoint: SocketEndpoint) {
             delay(100)
         }
     }
-    webSocket(path) {
-        val headers = call.request.headers.entries().associate { (name, values) -> name to values.first() }
-        val handshake = Handshake.of("/?" + call.request.queryString(), headers, null)
-        val connection = Connection()
-        val sending = launch { connection.sendTo(this@webSocket) }
-        withContext(Dispatchers.IO) {
-            val session = endpoint.open(handshake, connection)
-            try {
-                for (frame in incoming) {
-                    if (frame !is Frame.Binary || frame.data.size > session.maxMessageBytes()) {
-                        connection.close(if (frame is Frame.Binary) 1009 else 1003, "")
-                        sending.join()
-                        break
-                    }
-                    session.receive(frame.data)
+    webSocket(path) { serve(endpoint) }
+}
+
+/** Passes the binary messages of one socket to an endpoint, until the socket closes. */
+suspend fun WebSocketServerSession.serve(endpoint: SocketEndpoint) {
+    val headers = call.request.headers.entries().associate { (name, values) -> name to values.first() }
+    val handshake = Handshake.of("/?" + call.request.queryString(), headers, null)
+    val connection = Connection()
+    val sending = launch { connection.sendTo(this@serve) }
+    withContext(Dispatchers.IO) {
+        val session = endpoint.open(handshake, connection)
+        try {
+            for (frame in incoming) {
+                // A device sends pongs unasked. Ktor's webSocket hides them, but other frameworks, such as Spring WebFlux, do not.
+                if (frame is Frame.Ping || frame is Frame.Pong) continue
+                if (frame !is Frame.Binary || frame.data.size > session.maxMessageBytes()) {
+                    connection.close(if (frame is Frame.Binary) 1009 else 1003, "")
+                    sending.join()
+                    break
                 }
-            } finally {
-                connection.close(1000, "")
-                session.closed()
+                session.receive(frame.data)
             }
+        } finally {
+            connection.close(1000, "")
+            session.closed()
         }
     }
 }

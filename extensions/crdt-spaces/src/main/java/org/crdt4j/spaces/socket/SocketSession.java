@@ -23,6 +23,9 @@ public interface SocketSession {
     /**
      * Handles a binary message. While it blocks, nothing more is read from this socket. The work may go on after the call; the endpoint limits
      * the memory of such work itself.
+     *
+     * <p>If your web framework delivers ping and pong frames, as Spring WebFlux does, ignore them: neither pass them to this method nor close
+     * the socket. A device sends pongs without being asked, so it would lose its connection every few seconds.
      */
     void receive(byte[] message);
 
