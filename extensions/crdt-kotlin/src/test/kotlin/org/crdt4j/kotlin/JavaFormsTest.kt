@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kotlin
+
+import org.crdt4j.codec.Codec
+import org.crdt4j.document.MergeById
+import org.crdt4j.document.OrElse
+import org.crdt4j.replica.Replica
+import org.crdt4j.set.AddWinsSet
+import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertNotSame
+import org.junit.jupiter.api.Assertions.assertSame
+import org.junit.jupiter.api.Test
+
+/** What the page "Kotlin" says of classes that the library takes for those of Java. */
+class JavaFormsTest {
+
+    @JvmRecord
+    data class First(val id: Int)
+
+    @JvmRecord
+    data class WithNumber(val id: Int, val priority: Int = 3)
+
+    @JvmRecord
+    data class WithText(val id: Int, val owner: String = "ann")
+
+    @JvmRecord
+    data class Annotated(val id: Int, @OrElse("3") val priority: Int = 3, @OrElse("ann") val owner: String = "ann")
+
+    data class WithoutJvmRecord(val id: Int, val priority: Int = 3, val owner: String = "ann")
+
+    data class Firsts(@MergeById("id") val tasks: List<First>)
+
+    data class Numbers(@MergeById("id") val tasks: List<WithNumber>)
+
+    data class Texts(@MergeById("id") val tasks: List<WithText>)
+
+    data class AllAnnotated(@MergeById("id") val tasks: List<Annotated>)
+
+    data class AllWithout(@MergeById("id") val tasks: List<WithoutJvmRecord>)
+
+    object Never
+
+    @Test
+    fun aClassWithJvmRecordGetsOnlyTheDefaultsOfItsAnnotations() {
+        Replica.builder("eu").open().use { replica ->
+            val plan = replica.document("plan")
+            plan.write(Firsts(listOf(First(7))))
+
+            assertEquals(listOf(WithNumber(7, 0)), plan.read<Numbers>().tasks)
+            assertEquals(emptyList<WithText>(), plan.read<Texts>().tasks)
+            assertEquals(listOf(Annotated(7)), plan.read<AllAnnotated>().tasks)
+            assertEquals(listOf(WithoutJvmRecord(7)), plan.read<AllWithout>().tasks)
+        }
+    }
+
+    @Test
+    fun anObjectStaysTheSameInstanceOnlyIfKotlinsFunctionRegistersIt() {
+        assertSame(Never, savedAndLoaded(Codec.builder().register<Never>(100).build()))
+        assertNotSame(Never, savedAndLoaded(Codec.builder().register(Never::class.java, 100).build()))
+    }
+
+    private fun savedAndLoaded(codec: Codec): Any {
+        val set = AddWinsSet<Any>().apply { add(Never) }
+        return codec.load(AddWinsSet.type<Any>(), codec.save(set)).value().single()
+    }
+}
