@@ -20,6 +20,7 @@
 # Only code that Android does not run uses these.
 -dontwarn java.lang.ClassValue
 -dontwarn java.lang.System$Logger*
+-dontwarn java.lang.invoke.MethodHandle
 -dontwarn java.lang.invoke.VarHandle*
 -dontwarn java.time.InstantSource
 -dontwarn java.util.random.RandomGenerator

@@ -28,8 +28,6 @@ public class RewrittenClassesTest {
     /* The app has about 1.9 MB. Do not raise the limit: if the app exceeds it, find out what R8 keeps, or remove code. */
     private static final long MAX_DEX_BYTES = 2_100_000;
     private static final Path APP_RULES = Path.of("src/test/proguard/app.pro");
-    /* R8 replaces a field updater by sun.misc.Unsafe, which Android has. */
-    private static final String[] FOR_DEX = {"-Xverify:none", "--add-modules=jdk.unsupported"};
 
     private static ExecutorService threads;
     private static Tools tools;
@@ -72,11 +70,12 @@ public class RewrittenClassesTest {
     public void shrunkApp_passesTheScenario_andRefusesClassesWithoutARule() throws Exception {
         List<Path> all = tools.translate(shrunk.get(), library.get());
         try (Server server = Server.ofScenario()) {
-            String output = tools.run(all, "com.example.trip.Main", server.address(), FOR_DEX);
+            String output = tools.run(all, "com.example.trip.Main", server.address(), Tools.FOR_DEX);
             assertLine("The scenario has passed.", output);
             assertLine("A plain class without a rule is refused: .* -keep class .*", output);
             assertLine("An enum without a rule is refused: .* -keep class .*", output);
-            output = server.checkKotlin(() -> tools.run(all, "com.example.trip.ShrunkMain", server.address(), FOR_DEX));
+            output = server.checkKotlin(
+                    () -> tools.run(all, "com.example.trip.ShrunkMain", server.address(), Tools.FOR_DEX));
             assertLine("A data class without a rule is refused: .* -keep class .*", output);
             assertUpgrade(output);
         }

@@ -19,6 +19,9 @@ import java.util.zip.ZipFile;
 /** Runs the tools of Android's build for API 26, with core library desugaring, and runs their results. Each run is a process of its own. */
 final class Tools {
 
+    /** The options of a JVM that runs a translated dex file. R8 replaces a field updater by {@code sun.misc.Unsafe}, which Android has. */
+    static final String[] FOR_DEX = {"-Xverify:none", "--add-modules=jdk.unsupported"};
+
     /* Maven has copied them here. */
     private static final Path HOME = Path.of("target", "tools").toAbsolutePath();
 
@@ -39,6 +42,15 @@ final class Tools {
             "kotlinx.coroutines.Job",
             "kotlinx.serialization.KSerializer");
 
+    /* a class of each jar that ProGuard needs */
+    private static final List<String> PRO_GUARD = List.of(
+            "proguard.ProGuard",
+            "proguard.classfile.ClassPool",
+            "kotlin.Unit",
+            "kotlin.metadata.KmClass",
+            "org.apache.logging.log4j.Logger",
+            "org.apache.logging.log4j.core.Logger");
+
     private final Path directory;
     private final Path platform;
     private final Path desugaring;
@@ -57,9 +69,18 @@ final class Tools {
 
     /** Returns the jars of the app and of its libraries, which have their rules for R8 in them. */
     List<Path> app() throws Exception {
+        return app("com/example/trip", LIBRARIES);
+    }
+
+    /** Returns the jars of an app that uses only crdt-core. */
+    List<Path> appWithOnlyTheCore(String folder) throws Exception {
+        return app(folder, List.of("org.crdt4j.replica.Replica", "com.esotericsoftware.kryo.kryo5.Kryo"));
+    }
+
+    private List<Path> app(String folder, List<String> libraries) throws Exception {
         List<Path> jars = new ArrayList<>();
-        jars.add(jar("app", locationOf(Tools.class.getName()), "com/example/trip"));
-        for (String type : LIBRARIES) {
+        jars.add(jar("app", locationOf(Tools.class.getName()), folder));
+        for (String type : libraries) {
             Path location = locationOf(type);
             jars.add(Files.isDirectory(location) ? jar(type, location, ".") : location);
         }
@@ -99,6 +120,21 @@ final class Tools {
         Path mapping = directory.resolve("mapping.txt");
         return new Dex(compile(
                 "R8", app, "--release", "--pg-conf", rules, "--pg-conf", PLATFORM_RULES, "--pg-map-output", mapping));
+    }
+
+    /** Runs ProGuard as for a JVM, and returns its jar. It reads no rules from the jars. */
+    Path proGuard(List<Path> app, Path rules) throws Exception {
+        Path output = directory.resolve("ProGuard.jar");
+        List<Object> arguments = new ArrayList<>(List.of("-include", rules.toAbsolutePath()));
+        app.forEach(jar -> arguments.addAll(
+                List.of("-injars", jar.toAbsolutePath() + "(!META-INF/MANIFEST.MF,!**module-info.class)")));
+        arguments.addAll(List.of("-libraryjars", platform.toAbsolutePath(), "-outjars", output.toAbsolutePath()));
+        List<Path> jars = new ArrayList<>();
+        for (String type : PRO_GUARD) {
+            jars.add(locationOf(type));
+        }
+        String unused = java(List.of("-Xmx2g"), jars, "proguard.ProGuard", arguments);
+        return output;
     }
 
     /** Returns the class path for a dex file. R8 may have merged a class with one that implements an interface of Android. */
