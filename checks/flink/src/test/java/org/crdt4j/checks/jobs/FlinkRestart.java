@@ -4,28 +4,19 @@ package org.crdt4j.checks.jobs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.flink.api.common.JobID;
-import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.functions.RichMapFunction;
 import org.apache.flink.api.common.state.ValueState;
 import org.apache.flink.api.common.state.ValueStateDescriptor;
-import org.apache.flink.configuration.CheckpointingOptions;
-import org.apache.flink.configuration.Configuration;
-import org.apache.flink.configuration.RestOptions;
-import org.apache.flink.connector.file.src.FileSource;
-import org.apache.flink.connector.file.src.reader.TextLineInputFormat;
 import org.apache.flink.core.execution.SavepointFormatType;
 import org.apache.flink.runtime.jobgraph.JobGraph;
 import org.apache.flink.runtime.minicluster.MiniCluster;
-import org.apache.flink.runtime.minicluster.MiniClusterConfiguration;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 import org.crdt4j.testing.Await;
@@ -35,8 +26,6 @@ import org.crdt4j.testing.Await;
  * replays the second half.
  */
 public final class FlinkRestart {
-
-    private static final int TASKS = 2;
 
     /* The local cluster runs in this process, so its tasks report here. The queue is a sink that delivers at least once. */
     private static final Queue<String> EMITTED = new ConcurrentLinkedQueue<>();
@@ -50,25 +39,15 @@ public final class FlinkRestart {
         int half = lines.size() / 2;
         Path work = Path.of(arguments[1]);
         Path orders = Files.createDirectory(work.resolve("orders"));
-        // With this pause, Flink takes no checkpoint by itself during the run.
-        Configuration settings = new Configuration()
-                .set(RestOptions.BIND_ADDRESS, "127.0.0.1")
-                .set(CheckpointingOptions.MIN_PAUSE_BETWEEN_CHECKPOINTS, Duration.ofHours(1));
-        MiniCluster cluster = new MiniCluster(new MiniClusterConfiguration.Builder()
-                .setConfiguration(settings)
-                .setCommonBindAddress("127.0.0.1")
-                .setNumSlotsPerTaskManager(TASKS)
-                .withRandomPorts()
-                .build());
-        cluster.start();
+        MiniCluster cluster = LocalFlink.start();
         try {
-            JobID job = cluster.submitJob(job(settings, orders, Path.of(arguments[2]), lines.size()))
+            JobID job = cluster.submitJob(job(orders, Path.of(arguments[2]), lines.size()))
                     .get()
                     .getJobID();
-            deliver(lines.subList(0, half), orders.resolve("first.csv"));
+            LocalFlink.deliver(lines.subList(0, half), orders.resolve("first.csv"));
             Await.until("the first half is counted", () -> COUNT.get() == half);
             cluster.triggerCheckpoint(job).get();
-            deliver(lines.subList(half, lines.size()), orders.resolve("second.csv"));
+            LocalFlink.deliver(lines.subList(half, lines.size()), orders.resolve("second.csv"));
             Await.until("the second half is counted twice", () -> COUNT.get() == 2 * lines.size() - half);
             String savepoints = work.resolve("savepoints").toUri().toString();
             cluster.stopWithSavepoint(job, savepoints, false, SavepointFormatType.DEFAULT)
@@ -79,12 +58,9 @@ public final class FlinkRestart {
         Files.write(Path.of(arguments[0]), EMITTED);
     }
 
-    private static JobGraph job(Configuration settings, Path orders, Path results, int failAt) {
-        StreamExecutionEnvironment flink = new StreamExecutionEnvironment(settings).setParallelism(TASKS);
-        FileSource<String> source = FileSource.forRecordStreamFormat(new TextLineInputFormat(), inFlink(orders))
-                .monitorContinuously(Duration.ofMillis(200))
-                .build();
-        FlinkRows.build(flink, flink.fromSource(source, WatermarkStrategy.noWatermarks(), "orders"), inFlink(results))
+    private static JobGraph job(Path orders, Path results, int failAt) {
+        StreamExecutionEnvironment flink = LocalFlink.environment();
+        FlinkRows.build(flink, LocalFlink.linesIn(flink, orders), LocalFlink.pathOf(results))
                 .keyBy(row -> row.split(" ", 2)[1])
                 .map(new Counting())
                 .map(row -> emit(row, failAt))
@@ -116,15 +92,5 @@ public final class FlinkRestart {
             throw new IOException("the task fails on purpose");
         }
         return row;
-    }
-
-    /* Flink must not see half a file. */
-    private static void deliver(List<String> lines, Path file) throws IOException {
-        Path hidden = Files.write(file.resolveSibling("." + file.getFileName()), lines);
-        Files.move(hidden, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private static org.apache.flink.core.fs.Path inFlink(Path folder) {
-        return new org.apache.flink.core.fs.Path(folder.toUri());
     }
 }

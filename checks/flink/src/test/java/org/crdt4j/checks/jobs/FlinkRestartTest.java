@@ -7,19 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
-import org.crdt4j.codec.Codec;
-import org.crdt4j.counter.PnCounter;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,25 +46,18 @@ class FlinkRestartTest {
                         .stream()
                         .map(Counted::parse)
                         .toList();
-        committed = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(results)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (!file.getFileName().toString().startsWith(".")) {
-                    committed.addAll(Files.readAllLines(file));
-                }
-            }
-        }
+        committed = SinkFiles.committedLines(results);
     }
 
     @Test
     void readerThatMergesTheExactlyOnceSink_getsTheTrueStock() throws IOException {
         assertEquals(RecordedOrders.lines().size(), committed.size());
-        assertIterableEquals(RecordedOrders.trueStock(), merged(committed));
+        assertIterableEquals(RecordedOrders.trueStock(), SinkFiles.merged(committed));
     }
 
     @Test
     void readerThatMergesReplayedRows_countsSomeOrdersTwice() throws IOException {
-        assertNotEquals(RecordedOrders.trueStock(), merged(linesOf(emitted)));
+        assertNotEquals(RecordedOrders.trueStock(), SinkFiles.merged(linesOf(emitted)));
     }
 
     @Test
@@ -79,24 +67,11 @@ class FlinkRestartTest {
         for (List<Counted> rows : List.of(emitted, reversed)) {
             Map<String, Counted> highest = new HashMap<>();
             rows.forEach(row -> highest.merge(row.article(), row, BinaryOperator.maxBy(comparingLong(Counted::count))));
-            assertIterableEquals(RecordedOrders.trueStock(), merged(linesOf(highest.values())));
+            assertIterableEquals(RecordedOrders.trueStock(), SinkFiles.merged(linesOf(highest.values())));
         }
     }
 
     private static List<String> linesOf(Collection<Counted> rows) {
         return rows.stream().map(Counted::line).toList();
-    }
-
-    private static List<String> merged(Collection<String> lines) {
-        Map<String, PnCounter> totals = new HashMap<>();
-        for (String line : lines) {
-            String[] rowAndArticle = line.split(" ", 2);
-            PnCounter total = totals.computeIfAbsent(rowAndArticle[1], first -> new PnCounter());
-            Codec.standard().mergeInto(total, Base64.getDecoder().decode(rowAndArticle[0]));
-        }
-        return totals.entrySet().stream()
-                .map(total -> total.getKey() + " " + total.getValue().value())
-                .sorted()
-                .toList();
     }
 }

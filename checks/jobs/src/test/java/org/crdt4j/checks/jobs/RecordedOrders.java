@@ -62,6 +62,16 @@ final class RecordedOrders {
                 .toList();
     }
 
+    /** Returns the stock that some order lines add up to, in the form of {@link #trueStock}. */
+    static List<String> stockOf(Collection<String> lines) {
+        Map<String, Long> stock = new HashMap<>();
+        lines.forEach(line -> stock.merge(article(line), units(line), Long::sum));
+        return stock.entrySet().stream()
+                .map(total -> total.getKey() + " " + total.getValue())
+                .sorted()
+                .toList();
+    }
+
     /* only the last column of the orders has commas inside quotes */
     private static String column(String line, int index) {
         return line.split(",", -1)[index].replace("\"", "");
