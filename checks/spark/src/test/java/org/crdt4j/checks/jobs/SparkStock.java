@@ -37,7 +37,7 @@ public final class SparkStock {
         }
     }
 
-    private static PnCounter count(PnCounter stock, String line) {
+    static PnCounter count(PnCounter stock, String line) {
         stock.increment(RecordedOrders.units(line));
         return stock;
     }
