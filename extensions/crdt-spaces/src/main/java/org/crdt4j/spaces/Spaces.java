@@ -162,13 +162,13 @@ public final class Spaces implements AutoCloseable {
 
     /**
      * Returns why these spaces cannot be sure that their background work is complete, or nothing while they are sure. They survive a passing lack
-     * of heap or threads, and usually repair what it has interrupted. This names the first {@link Error} that they could not repair. They go on
+     * of heap or threads, and usually repair what it has interrupted. This names the first {@link Error} that they or their store could not repair. They go on
      * working, and the result stays until they are opened again, which is the remedy.
      *
      * @since 1.4.0
      */
     public Optional<String> threadFailure() {
-        return engine.threads.failure.get();
+        return engine.threadFailure();
     }
 
     /**

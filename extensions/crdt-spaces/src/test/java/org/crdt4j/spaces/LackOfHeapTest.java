@@ -223,6 +223,17 @@ final class LackOfHeapTest {
     }
 
     @Test
+    void aFailedThreadOfTheStoreIsReportedByTheSpaces() {
+        Optional<String> failure = Optional.of("listening failed");
+        Store store = (Store) Proxy.newProxyInstance(
+                Store.class.getClassLoader(),
+                new Class<?>[] {Store.class},
+                (proxy, call, values) ->
+                        call.getName().equals("threadFailure") ? failure : call.invoke(database, values));
+        assertEquals(failure, open("shop", store, Spaces.builder("shop")).threadFailure());
+    }
+
+    @Test
     void anErrorOfAnotherKindIsReported_andTheSpacesGoOn() {
         Spaces shop = server("shop");
         error = new NoClassDefFoundError("java/sql/SQLException");
