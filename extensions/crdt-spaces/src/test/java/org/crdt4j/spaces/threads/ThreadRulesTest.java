@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.house.ThreadRules;
@@ -35,19 +36,19 @@ final class ThreadRulesTest {
     }
 
     static final class OwnTimer {
-        Object start(ScheduledExecutorService timer, Runnable task) {
+        Future<?> start(ScheduledExecutorService timer, Runnable task) {
             return timer.scheduleAtFixedRate(task, 1, 1, TimeUnit.SECONDS);
         }
     }
 
     static final class SharedPool {
-        Object start(Runnable task) {
+        Future<?> start(Runnable task) {
             return CompletableFuture.runAsync(task);
         }
     }
 
     static final class SharedTimer {
-        Object start(CompletableFuture<String> future) {
+        Future<?> start(CompletableFuture<String> future) {
             return future.orTimeout(1, TimeUnit.SECONDS);
         }
     }
@@ -59,7 +60,7 @@ final class ThreadRulesTest {
     }
 
     static final class GivenPool {
-        Object start(Runnable task, Executor pool) {
+        Future<?> start(Runnable task, Executor pool) {
             return CompletableFuture.runAsync(task, pool);
         }
     }
