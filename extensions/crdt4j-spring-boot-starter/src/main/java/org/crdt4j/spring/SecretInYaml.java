@@ -23,11 +23,12 @@ final class SecretInYaml {
         if (problem == null || !(mayShowSecret(problem) || mayShowSecret(invalid.getContextMark()))) {
             return null;
         }
-        return new FailureAnalysis(
-                "A YAML file of the application is invalid at line " + (problem.getLine() + 1) + ", column "
-                        + (problem.getColumn() + 1) + ". That line is not shown, since it may contain a secret.",
-                "Correct that line. If it sets crdt4j.node.secrets, write that key only once, and put each secret in single quotes.",
-                null);
+        return new SettingException(
+                        "A YAML file of the application is invalid at line " + (problem.getLine() + 1) + ", column "
+                                + (problem.getColumn() + 1) + ". That line is not shown, since it may contain a secret",
+                        "Correct that line. If it sets crdt4j.node.secrets, write that key only once, and put each secret in single quotes",
+                        null)
+                .analysis();
     }
 
     /* Looks at the marked line and goes up to the key of its list. The parser keeps only a part of the file, so that key may be unknown. */

@@ -61,6 +61,7 @@ final class MeasurementsTest {
     }
 
     @Test
+    @SuppressWarnings("try") // the refusal only has to be closed
     void shortage_isSurvived_andAnyOtherErrorIsReported() {
         AtomicInteger starts = new AtomicInteger();
         try (var unused = ThreadStarts.refuse(

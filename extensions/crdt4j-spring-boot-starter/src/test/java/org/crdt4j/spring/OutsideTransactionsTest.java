@@ -40,6 +40,7 @@ final class OutsideTransactionsTest {
     }
 
     @Test
+    @SuppressWarnings("try") // the refusal only has to be closed
     void call_waitsForAThread_andKeepsAnInterruption() {
         AtomicInteger starts = new AtomicInteger();
         try (var unused = ThreadStarts.refuse(name -> name.equals("crdt4j-store") && starts.incrementAndGet() == 1)) {

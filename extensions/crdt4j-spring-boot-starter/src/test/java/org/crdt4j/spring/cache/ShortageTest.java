@@ -59,6 +59,7 @@ final class ShortageTest {
     }
 
     @Test
+    @SuppressWarnings("try") // the refusal only has to be closed
     void threadThatCannotBeStarted_isTriedAgain() {
         AtomicInteger starts = new AtomicInteger();
         AtomicBoolean isChecked = new AtomicBoolean();
