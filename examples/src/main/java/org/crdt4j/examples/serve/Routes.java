@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.serve;
 
+import java.util.function.BooleanSupplier;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -39,12 +40,12 @@ final class Routes implements HttpRoutes {
             "api/access-changed", Map.of("POST", this::accessChanged),
             "metrics", Map.of("GET", this::metrics));
 
-    Routes(Spaces spaces, YEditors editors, @Nullable Secret secret, List<Webhook> webhooks) {
+    Routes(Spaces spaces, YEditors editors, @Nullable Secret secret, List<Webhook> webhooks, BooleanSupplier hasFailedThread) {
         this.spaces = spaces;
         this.editors = editors;
         this.secret = secret;
         health = new Health(spaces);
-        metrics = new Metrics(spaces, editors, health, webhooks);
+        metrics = new Metrics(spaces, editors, health, webhooks, hasFailedThread);
         if (editors.reportsChanges()) {
             editors.sampleUnreportedChanges().tryToFetch(); // so that the first request for metrics has figures
         }

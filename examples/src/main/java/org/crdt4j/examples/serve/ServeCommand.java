@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.serve;
 
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.jdbc.JdbcStore;
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -105,13 +109,18 @@ public final class ServeCommand {
     private int serve(Spaces spaces, String database, Termination end, PrintStream out) throws IOException {
         List<Webhook> webhooks =
                 Stream.concat(firstContent.stream(), changed.stream()).toList();
+        CompletableFuture<YServer> started = new CompletableFuture<>();
+        Store store = spaces.store();
+        BooleanSupplier hasFailedThread =
+                () -> (started.isDone() && started.join().threadFailure().isPresent())
+                        || (store instanceof JdbcStore jdbc && jdbc.threadFailure().isPresent());
         YServer.Builder builder = YServer.builder(spaces)
                 .host(host)
                 .port(port)
                 .origins(origins)
                 .limits(limits)
                 .quietPeriod(quiet, longestWait)
-                .routes(editors -> new Routes(spaces, editors, secret.orElse(null), webhooks));
+                .routes(editors -> new Routes(spaces, editors, secret.orElse(null), webhooks, hasFailedThread));
         access.ifPresent(builder::access);
         firstContent.ifPresent(webhook -> builder.firstContent(webhook::askForContent));
         changed.ifPresent(webhook -> builder.onChanged(webhook::report));
@@ -119,6 +128,7 @@ public final class ServeCommand {
             builder.keepDeleted();
         }
         try (YServer server = start(builder)) {
+            started.complete(server);
             out.println(
                     "Editors connect to ws://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + server.port());
             out.println("Their documents are kept by " + database + ". Press Ctrl-C or send SIGTERM to stop.");

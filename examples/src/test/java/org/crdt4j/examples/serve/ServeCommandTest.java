@@ -213,6 +213,7 @@ final class ServeCommandTest {
                 .lines()
                 .toList();
         assertTrue(metrics.contains("crdt4j_editors_connected 2"), metrics.toString());
+        assertTrue(metrics.contains("crdt4j_editors_thread_failed 0"), metrics.toString());
         assertTrue(
                 metrics.stream().allMatch(line -> line.matches("# (HELP|TYPE) \\w+ .+|\\w+(\\{.+})? \\d+")),
                 metrics.toString());
