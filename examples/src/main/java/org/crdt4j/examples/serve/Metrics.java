@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.serve;
 
-import java.util.function.BooleanSupplier;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesStats;
 import org.crdt4j.spaces.store.QuietFollower.Backlog;
@@ -11,7 +11,8 @@ import org.crdt4j.spaces.store.Sampler;
 import org.crdt4j.yjs.endpoint.YEditors;
 
 /** Writes the figures of a server in the text format of Prometheus. Those of the spaces are named as in Spring Boot. Thread-safe. */
-record Metrics(Spaces spaces, YEditors editors, Health health, List<Webhook> webhooks, BooleanSupplier hasFailedThread) {
+record Metrics(
+        Spaces spaces, YEditors editors, Health health, List<Webhook> webhooks, BooleanSupplier hasFailedThread) {
 
     static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -31,13 +32,21 @@ record Metrics(Spaces spaces, YEditors editors, Health health, List<Webhook> web
                 "editors_connected",
                 "Pages that have a document open",
                 documents.stream().mapToInt(editors::sessions).sum());
-        add(out, "editors_thread_failed", "1 after an error that calls for a restart", hasFailedThread.getAsBoolean() ? 1 : 0);
+        add(
+                out,
+                "editors_thread_failed",
+                "1 after an error that calls for a restart",
+                hasFailedThread.getAsBoolean() ? 1 : 0);
         addWebhooks(out);
         if (editors.reportsChanges()) {
             addBacklog(out);
         }
         addSpaces(out, spaces.stats());
-        add(out, "spaces_thread_failed", "1 after an error that calls for a restart", spaces.threadFailure().isPresent() ? 1 : 0);
+        add(
+                out,
+                "spaces_thread_failed",
+                "1 after an error that calls for a restart",
+                spaces.threadFailure().isPresent() ? 1 : 0);
         return out.toString();
     }
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.serve;
 
-import java.util.function.BooleanSupplier;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.crdt4j.server.HttpRoutes;
 import org.crdt4j.spaces.LostChangesException;
@@ -40,7 +40,12 @@ final class Routes implements HttpRoutes {
             "api/access-changed", Map.of("POST", this::accessChanged),
             "metrics", Map.of("GET", this::metrics));
 
-    Routes(Spaces spaces, YEditors editors, @Nullable Secret secret, List<Webhook> webhooks, BooleanSupplier hasFailedThread) {
+    Routes(
+            Spaces spaces,
+            YEditors editors,
+            @Nullable Secret secret,
+            List<Webhook> webhooks,
+            BooleanSupplier hasFailedThread) {
         this.spaces = spaces;
         this.editors = editors;
         this.secret = secret;

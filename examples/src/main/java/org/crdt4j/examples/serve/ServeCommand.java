@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.serve;
 
-import org.crdt4j.spaces.store.Store;
-import org.crdt4j.jdbc.JdbcStore;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -16,15 +12,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.crdt4j.examples.console.Job;
 import org.crdt4j.examples.console.Options;
 import org.crdt4j.examples.console.Termination;
 import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.examples.shell.NodeOptions;
+import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.server.SocketServer;
 import org.crdt4j.server.YServer;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.yjs.endpoint.YLimits;
 
 /** Runs {@code crdt serve editors}: a {@link YServer} on a database, with webhooks and HTTP routes for the application. */
@@ -111,9 +111,9 @@ public final class ServeCommand {
                 Stream.concat(firstContent.stream(), changed.stream()).toList();
         CompletableFuture<YServer> started = new CompletableFuture<>();
         Store store = spaces.store();
-        BooleanSupplier hasFailedThread =
-                () -> (started.isDone() && started.join().threadFailure().isPresent())
-                        || (store instanceof JdbcStore jdbc && jdbc.threadFailure().isPresent());
+        BooleanSupplier hasFailedThread = () -> (started.isDone()
+                        && started.join().threadFailure().isPresent())
+                || (store instanceof JdbcStore jdbc && jdbc.threadFailure().isPresent());
         YServer.Builder builder = YServer.builder(spaces)
                 .host(host)
                 .port(port)

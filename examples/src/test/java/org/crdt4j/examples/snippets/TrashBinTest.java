@@ -4,16 +4,16 @@ package org.crdt4j.examples.snippets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import org.crdt4j.spaces.store.Store;
-import java.util.concurrent.atomic.AtomicReference;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.examples.serve.Page;
 import org.crdt4j.server.YServer;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.testing.Await;
 import org.crdt4j.yjs.ReplicatedYDocument;
@@ -66,8 +66,8 @@ final class TrashBinTest {
     }
 
     private void append(Page page, String text) {
-        page.edit(document ->
-                document.text("notes").insert(document.text("notes").length(), text));
+        page.edit(
+                document -> document.text("notes").insert(document.text("notes").length(), text));
         Await.until("the text has arrived", () -> textOf(agenda).contains(text));
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import org.crdt4j.spaces.threads.Workers;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.crdt4j.spaces.threads.LogLimit;
+import org.crdt4j.spaces.threads.Workers;
 
 /**
  * The application's {@code DataSource}. Only its driver can end a login that the database does not answer, so this class names such a wait in

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import org.crdt4j.spaces.threads.Shortage;
 import java.sql.SQLException;
 import java.util.Set;
 import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.Shortage;
 
 /** Turns what a driver throws into what a store throws. */
 final class Failures {
@@ -18,7 +18,8 @@ final class Failures {
 
     static StoreException of(String action, SQLException failure) {
         if (NO_HEAP_IN_SQLITE.equals(failure.getMessage()) && failure.getCause() == null) {
-            return new StoreException("cannot " + action + ": " + NO_HEAP_IN_SQLITE, new OutOfMemoryError(NO_HEAP_IN_SQLITE));
+            return new StoreException(
+                    "cannot " + action + ": " + NO_HEAP_IN_SQLITE, new OutOfMemoryError(NO_HEAP_IN_SQLITE));
         }
         return new StoreException("cannot " + action + ": " + describe(failure), failure);
     }

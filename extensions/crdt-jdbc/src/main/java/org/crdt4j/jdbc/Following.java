@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import java.util.concurrent.TimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.crdt4j.jdbc.FollowerQueue.Progress;
@@ -238,7 +238,8 @@ final class Following {
 
         /* The application may hold the other connections of the pool. The store then needs this one. */
         private void awaitCommitOfSpaces() {
-            if (!Futures.isDoneWithin(stored, COMMIT_WAIT) && !SpareConnection.answers(Following.this::askTheStore, STORE_WAIT)) {
+            if (!Futures.isDoneWithin(stored, COMMIT_WAIT)
+                    && !SpareConnection.answers(Following.this::askTheStore, STORE_WAIT)) {
                 throw new StoreException(
                         "the store cannot confirm what the handler has read: it does not answer, or the pool has no second connection",
                         null);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.platform.Logger;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -17,9 +15,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.platform.Logger;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.ThreadFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -399,7 +399,8 @@ public final class JdbcStore implements Store {
         synchronized (this) {
             if (receiver == null && listening != null && !closed) {
                 Supplier<Dialect> ready = () -> call("listen", each -> each);
-                receiver = new Receiver(ready, listening, listening == connections, notifications, listeners, threadFailure);
+                receiver = new Receiver(
+                        ready, listening, listening == connections, notifications, listeners, threadFailure);
                 receiver.start();
             }
         }

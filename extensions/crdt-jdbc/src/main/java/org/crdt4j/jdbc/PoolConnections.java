@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import org.crdt4j.spaces.threads.Workers;
-import java.time.Duration;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
+import org.crdt4j.spaces.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Shortage;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -17,6 +15,8 @@ import org.crdt4j.jdbc.FollowerTables.Waiting;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.spaces.threads.ThreadFailure;
 import org.crdt4j.spaces.threads.Workers;
 
 /**
@@ -52,7 +52,13 @@ final class QuietFollowing implements QuietFollower {
 
     private volatile boolean isClosed;
 
-    private QuietFollowing(Store store, Database kind, FollowerQueue.Steps steps, Plan plan, Consumer<String> handler, ThreadFailure failure) {
+    private QuietFollowing(
+            Store store,
+            Database kind,
+            FollowerQueue.Steps steps,
+            Plan plan,
+            Consumer<String> handler,
+            ThreadFailure failure) {
         this.failure = failure;
         this.work = "the follower '" + plan.name() + "'";
         this.plan = plan;
@@ -65,7 +71,12 @@ final class QuietFollowing implements QuietFollower {
 
     /** Registers a follower in the database of a store, and starts it. */
     static QuietFollower start(
-            Store store, Database kind, FollowerQueue.Steps steps, Plan plan, Consumer<String> handler, ThreadFailure failure) {
+            Store store,
+            Database kind,
+            FollowerQueue.Steps steps,
+            Plan plan,
+            Consumer<String> handler,
+            ThreadFailure failure) {
         QuietFollowing follower = new QuietFollowing(store, kind, steps, plan, handler, failure);
         follower.threads.loop(follower.work, follower::follow);
         return follower;

@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import org.crdt4j.spaces.threads.Workers;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Shortage;
-import org.crdt4j.platform.Logger;
-import java.util.Optional;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.platform.Logger;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.Sampler;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.spaces.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.link.Link;
 import org.crdt4j.spaces.socket.link.Links;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
-import org.jspecify.annotations.Nullable;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -11,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.util.IO;
+import org.jspecify.annotations.Nullable;
 
 /** A selector of Jetty that tells whether its loop still runs, and that can be stopped if it does not. Jetty would wait for that loop forever. */
 final class ProbedSelector extends ManagedSelector {

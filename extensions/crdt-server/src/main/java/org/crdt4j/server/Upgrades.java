@@ -89,7 +89,8 @@ final class Upgrades extends Handler.Abstract {
                 // first.
                 upgrade.getSubProtocols().stream().findFirst().ifPresent(answer::setAcceptedSubProtocol);
                 JettyWire wire = new JettyWire(links, handshake, stalled);
-                stalled.add(wire, request.getConnectionMetaData().getConnection().getEndPoint());
+                stalled.add(
+                        wire, request.getConnectionMetaData().getConnection().getEndPoint());
                 return wire;
             }
         };

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import java.io.IOException;
 import java.nio.channels.SelectableChannel;
 import java.util.Collection;
@@ -18,6 +17,7 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,10 @@ final class WatchedConnector extends ServerConnector {
     private volatile boolean hasEnteredAccept = true;
 
     WatchedConnector(
-            Server server, SslContextFactory.@Nullable Server tls, ThreadFailure failure, ConnectionFactory... factories) {
+            Server server,
+            SslContextFactory.@Nullable Server tls,
+            ThreadFailure failure,
+            ConnectionFactory... factories) {
         super(server, tls, factories);
         this.failure = failure;
         getSelectorManager().addEventListener(new Arriving());

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
-import java.util.Optional;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;

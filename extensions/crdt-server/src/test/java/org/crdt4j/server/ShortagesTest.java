@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.eclipse.jetty.io.EndPoint;
-import java.util.Objects;
-import java.nio.channels.SelectionKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,6 +20,7 @@ import org.crdt4j.spaces.threads.ThreadStarts;
 import org.crdt4j.testing.Await;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.crdt4j.yjs.endpoint.YGrant;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.SelectorManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +79,8 @@ final class ShortagesTest {
     private void assertRestarts(ProbedSelector before) {
         Await.until(
                 "there is a new selector",
-                () -> server.connector().isStarted() && !server.connector().selectors().contains(before));
+                () -> server.connector().isStarted()
+                        && !server.connector().selectors().contains(before));
         Await.until("the server listens", this::listens);
         assertEquals(port, server.port());
         assertEquals(Optional.empty(), server.threadFailure());
@@ -155,8 +156,9 @@ final class ShortagesTest {
     /* Asks for a document as y-websocket does. */
     private Socket openDocument(String name) throws IOException {
         Socket socket = connect();
-        String request = "GET /" + name + " HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
-                + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: c2l4dGVlbiBieXRlcyBvaw==\r\n\r\n";
+        String request =
+                "GET /" + name + " HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+                        + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: c2l4dGVlbiBieXRlcyBvaw==\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         assertEquals('H', socket.getInputStream().read());
         byte[] maskedStateVector = {(byte) 0x82, (byte) 0x84, 0, 0, 0, 0, 0, 0, 1, 0};
@@ -190,7 +192,10 @@ final class ShortagesTest {
         ProbedSelector before = selector();
 
         acceptor.get().interrupt();
-        Await.until("the port is closed", () -> !server.connector().isOpen() || !server.connector().selectors().contains(before));
+        Await.until(
+                "the port is closed",
+                () -> !server.connector().isOpen()
+                        || !server.connector().selectors().contains(before));
         server.watchdog().check();
 
         assertRestarts(before);

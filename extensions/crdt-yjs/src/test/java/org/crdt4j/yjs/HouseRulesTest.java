@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs;
 
-import org.crdt4j.house.ThreadRules;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -13,6 +12,7 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.Impurity;
+import org.crdt4j.house.ThreadRules;
 
 /** The rules of this module. {@code crdt-core} tests that the common rules detect violations. */
 @AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)

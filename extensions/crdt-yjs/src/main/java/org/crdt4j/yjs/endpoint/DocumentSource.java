@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import org.crdt4j.spaces.threads.Workers;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.spaces.store.QuietFollower;
+import org.crdt4j.spaces.threads.Workers;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 

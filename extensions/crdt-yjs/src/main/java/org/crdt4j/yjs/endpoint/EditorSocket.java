@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import org.crdt4j.spaces.threads.Retry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +9,7 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.link.QueuedSession;
+import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Consumer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the messages of a room until the store has the changes in them, and then sends them in order. No thread waits for that. Thread-safe.

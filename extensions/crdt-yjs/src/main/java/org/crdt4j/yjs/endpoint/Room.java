@@ -57,8 +57,7 @@ final class Room {
         this.awareness = new Awareness(rooms.limits.awarenessBytes());
         this.renewals = new Renewals(rooms.nanoTime.getAsLong(), backend::askForRenewal);
         long waiting = (long) WAITING_MESSAGES * Math.max(rooms.limits.messageBytes(), 8 << 20);
-        this.outbox =
-                new Outbox(waiting, this::endAfterLoss, rooms::closedAfter);
+        this.outbox = new Outbox(waiting, this::endAfterLoss, rooms::closedAfter);
         this.changes =
                 backend.named().onChange(change -> changed(change.change())); // first, so that no deletion is missed
         try {

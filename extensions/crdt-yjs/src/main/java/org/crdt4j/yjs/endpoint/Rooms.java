@@ -3,7 +3,6 @@ package org.crdt4j.yjs.endpoint;
 
 import static org.crdt4j.spaces.threads.Shortage.isCauseOf;
 
-import org.crdt4j.spaces.threads.ThreadFailure;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.crdt4j.spaces.threads.ThreadFailure;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +111,8 @@ final class Rooms {
         }
     }
 
-    private YSession openRoom(String name, CompletableFuture<@Nullable Room> future, Function<Room, YSession> sessions) {
+    private YSession openRoom(
+            String name, CompletableFuture<@Nullable Room> future, Function<Room, YSession> sessions) {
         DocumentBackend backend = backends.apply(name);
         Room room = null;
         try {

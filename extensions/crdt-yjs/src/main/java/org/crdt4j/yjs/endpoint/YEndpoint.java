@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import java.util.Optional;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.crdt4j.replica.Replica;

@@ -4,7 +4,6 @@ package org.crdt4j.yjs.endpoint;
 import static org.crdt4j.faults.Processes.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.crdt4j.spaces.threads.ThreadFailure;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -16,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.threads.ThreadFailure;
 import org.crdt4j.spaces.threads.Workers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

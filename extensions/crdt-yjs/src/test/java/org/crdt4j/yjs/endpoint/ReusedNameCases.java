@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.crdt4j.testing.CapturedLog;
 import java.util.ArrayList;
 import java.util.List;
+import org.crdt4j.testing.CapturedLog;
 import org.crdt4j.yjs.YDocument;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,11 +4,11 @@ package org.crdt4j.yjs.endpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import org.crdt4j.testing.CapturedLog;
+import java.nio.file.Path;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.spaces.store.StoreException;
-import java.nio.file.Path;
+import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
