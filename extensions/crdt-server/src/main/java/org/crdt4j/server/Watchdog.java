@@ -76,8 +76,12 @@ final class Watchdog implements AutoCloseable {
             isRestarting = true;
             silentRounds = 0;
         } else if (silentRounds == 0 && !connector.lacksThreads()) {
-            stalled.check(connector.selectors());
+            checkSockets();
         }
+    }
+
+    synchronized void checkSockets() {
+        stalled.check(connector.selectors());
     }
 
     /* Jetty waits without a limit for a new selector, which may have ended too. */

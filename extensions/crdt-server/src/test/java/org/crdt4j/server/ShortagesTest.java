@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.io.TempDir;
+import javax.net.ssl.SSLContext;
+import javax.net.SocketFactory;
+import java.nio.file.Path;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -31,6 +35,9 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 @Timeout(300)
 final class ShortagesTest {
+
+    private static final byte[] MASKED_PING = {(byte) 0x89, (byte) 0x80, 0, 0, 0, 0};
+    private static final int PONG = 0x8A;
 
     private final Replica replica = Replica.builder("dublin").open();
     private final YEditors editors =
@@ -136,38 +143,70 @@ final class ShortagesTest {
 
     @Test
     void socketThatJettyNoLongerReads_isClosed_whileASilentOneStays() throws IOException {
-        try (Socket stalled = openDocument("stalled");
-                Socket silent = openDocument("silent")) {
-            SelectionKey key = keyOf(stalled);
-            Await.until("Jetty waits for a frame", () -> key.interestOps() == SelectionKey.OP_READ);
+        try (Socket stalled = upgrade(connect());
+                Socket silent = upgrade(connect())) {
+            SelectionKey key = awaitReading(server, stalled);
+            SelectionKey other = awaitReading(server, silent);
 
             key.interestOps(0);
 
-            Await.until("the editor is gone", () -> {
-                server.watchdog().check();
-                return editors.sessions("stalled") == 0;
-            });
+            takeRounds(server);
+            assertFalse(key.channel().isOpen());
             awaitEnd(stalled);
-            assertTrue(keyOf(silent).isValid());
-            assertEquals(1, editors.sessions("silent"));
+            assertTrue(other.isValid());
         }
     }
 
-    /* Asks for a document as y-websocket does. */
-    private Socket openDocument(String name) throws IOException {
-        Socket socket = connect();
-        String request =
-                "GET /" + name + " HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
-                        + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: c2l4dGVlbiBieXRlcyBvaw==\r\n\r\n";
+    @Test
+    @Tag("long")
+    void withTls_aSilentSocketStays_aStalledOneIsClosed_andARestartKeepsTheCertificate(@TempDir Path folder)
+            throws Exception {
+        SSLContext tls = TlsTest.selfSigned(folder.resolve("keys.p12"));
+        SocketFactory sockets = tls.getSocketFactory();
+        try (SocketServer secure = SocketServer.builder().endpoint("/", editors).tls(tls).start();
+                Socket client = upgrade(sockets.createSocket("127.0.0.1", secure.port()))) {
+            SelectionKey key = awaitReading(secure, client);
+            takeRounds(secure);
+            assertTrue(key.isValid());
+
+            key.interestOps(0);
+            takeRounds(secure);
+            assertFalse(key.channel().isOpen());
+
+            secure.watchdog().close();
+            secure.connector().restartOn(secure.port());
+            try (Socket later = sockets.createSocket("127.0.0.1", secure.port())) {
+                assertTrue(isAnswered(later));
+            }
+        }
+    }
+
+    private static void takeRounds(SocketServer server) {
+        for (int round = 0; round <= StalledSockets.ROUNDS; round++) {
+            server.watchdog().checkSockets();
+        }
+    }
+
+    /* The answer to a ping shows that the upgrade is over. */
+    private static Socket upgrade(Socket socket) throws IOException {
+        String request = "GET /notes HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+                + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: c2l4dGVlbiBieXRlcyBvaw==\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         assertEquals('H', socket.getInputStream().read());
-        byte[] maskedStateVector = {(byte) 0x82, (byte) 0x84, 0, 0, 0, 0, 0, 0, 1, 0};
-        socket.getOutputStream().write(maskedStateVector);
-        Await.until("the document is open", () -> editors.sessions(name) == 1);
+        socket.getOutputStream().write(MASKED_PING);
+        for (int next = 0; next != PONG; next = socket.getInputStream().read()) {
+            assertTrue(next >= 0, "the socket was closed");
+        }
         return socket;
     }
 
-    private SelectionKey keyOf(Socket client) {
+    private static SelectionKey awaitReading(SocketServer server, Socket client) {
+        SelectionKey key = keyOf(server, client);
+        Await.until("Jetty waits for a frame", () -> key.interestOps() == SelectionKey.OP_READ);
+        return key;
+    }
+
+    private static SelectionKey keyOf(SocketServer server, Socket client) {
         EndPoint socket = server.connector().getConnectedEndPoints().stream()
                 .filter(each -> client.getLocalSocketAddress().equals(each.getRemoteSocketAddress()))
                 .findFirst()

@@ -57,7 +57,7 @@ final class TlsTest {
         }
     }
 
-    private static SSLContext selfSigned(Path file) throws Exception {
+    static SSLContext selfSigned(Path file) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
         command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=localhost"));

@@ -22,7 +22,6 @@ final class Outbox {
     private final long maxBytes;
     private final Runnable failed;
     private final Consumer<Error> errors;
-    private final Runnable sending = () -> addAndSend(null);
     private volatile boolean hasEntries;
 
     /* The queue owns the other fields. */
@@ -48,15 +47,19 @@ final class Outbox {
         boolean wasStored = stored.isDone();
         queue.execute(() -> addAndSend(entry));
         if (!wasStored) {
-            var unused = stored.whenComplete((done, failure) -> queue.execute(sending));
+            var unused = stored.whenComplete((done, failure) -> queue.execute(this::send));
         }
     }
 
     /** Sends what is stored. A future drops its callbacks if they lack heap, so the timer calls this. */
     void resume() {
         if (hasEntries) {
-            queue.execute(sending);
+            queue.execute(this::send);
         }
+    }
+
+    private void send() {
+        addAndSend(null);
     }
 
     private void addAndSend(@Nullable Entry entry) {
