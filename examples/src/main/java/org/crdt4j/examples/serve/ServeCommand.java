@@ -20,11 +20,9 @@ import org.crdt4j.examples.console.Options;
 import org.crdt4j.examples.console.Termination;
 import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.examples.shell.NodeOptions;
-import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.server.SocketServer;
 import org.crdt4j.server.YServer;
 import org.crdt4j.spaces.Spaces;
-import org.crdt4j.spaces.store.Store;
 import org.crdt4j.yjs.endpoint.YLimits;
 
 /** Runs {@code crdt serve editors}: a {@link YServer} on a database, with webhooks and HTTP routes for the application. */
@@ -110,10 +108,8 @@ public final class ServeCommand {
         List<Webhook> webhooks =
                 Stream.concat(firstContent.stream(), changed.stream()).toList();
         CompletableFuture<YServer> started = new CompletableFuture<>();
-        Store store = spaces.store();
-        BooleanSupplier hasFailedThread = () -> (started.isDone()
-                        && started.join().threadFailure().isPresent())
-                || (store instanceof JdbcStore jdbc && jdbc.threadFailure().isPresent());
+        BooleanSupplier hasFailedThread =
+                () -> started.isDone() && started.join().threadFailure().isPresent();
         YServer.Builder builder = YServer.builder(spaces)
                 .host(host)
                 .port(port)

@@ -433,6 +433,7 @@ public final class JdbcStore implements Store {
      * @return the work and its failure; empty while all is well
      * @since 1.4.0
      */
+    @Override
     public Optional<String> threadFailure() {
         return threadFailure.get();
     }

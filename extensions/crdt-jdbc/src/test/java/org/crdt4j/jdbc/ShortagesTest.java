@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Followers, the listening thread and connections go on after a lack of heap or threads. */
 @Tag("slow")
+@SuppressWarnings("try") // a refusal of threads is only closed
 final class ShortagesTest {
 
     private static final Duration SHORT = Duration.ofMillis(5);

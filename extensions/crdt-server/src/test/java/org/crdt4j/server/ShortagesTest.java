@@ -5,20 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.io.TempDir;
-import javax.net.ssl.SSLContext;
-import javax.net.SocketFactory;
-import java.nio.file.Path;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.threads.ThreadStarts;
 import org.crdt4j.testing.Await;
@@ -30,10 +29,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The server goes on listening after a thread of Jetty has ended. */
 @Tag("slow")
 @Timeout(300)
+@SuppressWarnings("try") // a refusal of threads is only closed
 final class ShortagesTest {
 
     private static final byte[] MASKED_PING = {(byte) 0x89, (byte) 0x80, 0, 0, 0, 0};
@@ -163,7 +164,8 @@ final class ShortagesTest {
             throws Exception {
         SSLContext tls = TlsTest.selfSigned(folder.resolve("keys.p12"));
         SocketFactory sockets = tls.getSocketFactory();
-        try (SocketServer secure = SocketServer.builder().endpoint("/", editors).tls(tls).start();
+        try (SocketServer secure =
+                        SocketServer.builder().endpoint("/", editors).tls(tls).start();
                 Socket client = upgrade(sockets.createSocket("127.0.0.1", secure.port()))) {
             SelectionKey key = awaitReading(secure, client);
             takeRounds(secure);

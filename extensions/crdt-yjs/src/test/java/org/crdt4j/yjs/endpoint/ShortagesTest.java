@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** After a lack of heap or threads, a page has lost nothing on an open socket. A page whose socket is closed connects again, as providers do. */
+@SuppressWarnings("try") // a refusal of threads is only closed
 final class ShortagesTest {
 
     private final Processes processes = new Processes(new MemoryStore());
@@ -83,7 +84,7 @@ final class ShortagesTest {
         YEditors editors = start(YEditors.builder(process.spaces()));
         Page page = open(editors, "notes");
 
-        lacking.set(2); // the clock is read for the message, and then the socket is closed
+        lacking.set(2); // once for the message, and once for closing the socket
         try {
             page.type("lost ");
         } catch (OutOfMemoryError toTheWebServer) {
