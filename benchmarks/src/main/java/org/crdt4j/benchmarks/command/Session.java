@@ -194,13 +194,14 @@ final class Session {
         command.addAll(probe.arguments());
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(variables);
-        Process process = builder.redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        Path log = Path.of(file + ".log");
+        Process process =
+                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
             if (process.waitFor() != 0) {
                 failed.add(probe.title());
-                progress.println("FAILED: " + probe.title() + "; to run it manually: " + String.join(" ", command));
+                progress.println("FAILED: " + probe.title() + "; its output is in " + log + "; to run it manually: "
+                        + String.join(" ", command));
                 return false;
             }
             return true;

@@ -85,6 +85,7 @@ public final class RecipesProbe implements AutoCloseable {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         pods.add(pod);
+        Runtime.getRuntime().addShutdownHook(new Thread(pod::destroyForcibly));
         return answerOf(pod);
     }
 
