@@ -71,7 +71,7 @@ final class EditorsPart implements Part {
 
     @Override
     public String report() {
-        return Reports.of(spaces, server, server.editors());
+        return Reports.of(spaces, spaces.store(), server);
     }
 
     @Override

@@ -39,7 +39,7 @@ final class EndpointPart extends SpacesPart {
 
     @Override
     public synchronized String report() {
-        return Reports.of(spaces, server);
+        return super.report() + Reports.of(server);
     }
 
     @Override

@@ -82,7 +82,7 @@ final class FollowerPart implements Part {
 
     @Override
     public String report() {
-        return Reports.of(spaces) + follower.map(Reports::of).orElse("");
+        return Reports.of(spaces, spaces.store()) + follower.map(Reports::of).orElse("");
     }
 
     @Override

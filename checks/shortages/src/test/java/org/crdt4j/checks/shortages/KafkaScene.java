@@ -3,6 +3,7 @@ package org.crdt4j.checks.shortages;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
@@ -42,12 +43,21 @@ final class KafkaScene extends Scene {
 
     @Override
     int heapMegabytes() {
-        return 96;
+        return 64;
     }
 
     @Override
     boolean childWrites() {
         return !counts;
+    }
+
+    /* The manual allows a shard whose update was interrupted to lose what it has not sent yet, if the confirmation of that fails.
+     * The table counts these writes as dropped. */
+    @Override
+    Set<String> kept(Ledger child) {
+        Set<String> kept = child.with(Event.RETURNED);
+        kept.removeAll(child.with(Event.FAILED));
+        return kept;
     }
 
     @Override

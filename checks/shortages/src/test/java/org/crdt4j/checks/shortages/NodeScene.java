@@ -63,12 +63,22 @@ final class NodeScene extends Scene {
         try (Side newcomer = Side.here("newcomer", List.of("node", cluster, "0", "127.0.0.1:" + childPort, ""))) {
             run.awaitAllWrites(newcomer);
         }
+        flushJournal(run);
     }
 
-    /* An orderly end could write a snapshot, and so hide a change that the journal lacks. A write flushes what came before it. */
+    /* An orderly end could write a snapshot, and so hide a change that the journal lacks. */
     @Override
     void end(Run run) {
-        run.ask(run.child(), hasStorage ? "lease" : "close");
+        if (hasStorage) {
+            flushJournal(run);
+        } else {
+            super.end(run);
+        }
+    }
+
+    /* A write returns when the journal has it, and all that came before it. */
+    private static void flushJournal(Run run) {
+        run.ask(run.child(), "lease");
     }
 
     @Override

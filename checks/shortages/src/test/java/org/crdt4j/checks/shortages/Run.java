@@ -30,6 +30,8 @@ final class Run {
 
     /* A child that has reported a failure passes either way. This wait only decides whether it counts as working. */
     private static final Duration PATIENCE_AFTER_A_REPORT = Duration.ofSeconds(45);
+    /* Starting a process and filling its heap need only the processor, and take a hundred times as long on a busy machine. */
+    private static final Duration PATIENCE_WITH_THE_MACHINE = Duration.ofMinutes(10);
     private static final long POLL_MILLIS = 250;
 
     private final Subject subject;
@@ -42,6 +44,7 @@ final class Run {
     private final List<Child> children = new ArrayList<>();
     private Scene scene;
     private boolean mayReport;
+    private int dropped;
 
     Run(Subject subject, long seed, Settings settings, Path folder) {
         this.subject = subject;
@@ -64,7 +67,7 @@ final class Run {
         } catch (AssertionError | RuntimeException failure) {
             String evidence = failure + "\n" + evidence();
             note(evidence);
-            return new Outcome(subject, seed, Outcome.Kind.FAILED, evidence);
+            return new Outcome(subject, seed, dropped, Outcome.Kind.FAILED, evidence);
         } finally {
             children.forEach(Child::close);
             peers.forEach(Side::close);
@@ -81,7 +84,7 @@ final class Run {
                 scene.disconnect(this);
             }
             note("shortage " + shortage + (disconnects ? " without a connection; " : "; ") + child().ledger);
-            ask(child(), "shortage " + shortage);
+            ask(child(), "shortage " + shortage, PATIENCE_WITH_THE_MACHINE);
             if (disconnects) {
                 scene.reconnect(this);
             }
@@ -99,13 +102,13 @@ final class Run {
         scene.checkReport(this);
         if (report.isEmpty()) {
             endChild();
-            return new Outcome(subject, seed, Outcome.Kind.REPAIRED, "");
+            return new Outcome(subject, seed, dropped, Outcome.Kind.REPAIRED, "");
         }
         note("the child reports " + report + (fault.isEmpty() ? "" : fault + "\n" + evidence()));
-        restartChild();
+        restartChild(fault.isEmpty());
         Outcome.Kind kind = fault.isEmpty() ? Outcome.Kind.REPORTED_BUT_WORKING : Outcome.Kind.REPORTED;
         return new Outcome(
-                subject, seed, report.contains(Reports.STOPPED) ? Outcome.Kind.STOPPED : kind, report + fault);
+                subject, seed, dropped, report.contains(Reports.STOPPED) ? Outcome.Kind.STOPPED : kind, report + fault);
     }
 
     private String faultOfChecks() {
@@ -119,14 +122,17 @@ final class Run {
     }
 
     private void endChild() {
+        Set<String> missing = children.get(0).ledger.with(Event.RETURNED);
+        missing.removeAll(contentOf(child()).elements());
+        dropped = missing.size();
         scene.end(this);
         child().close();
         checkStored(required());
     }
 
-    private void restartChild() {
+    private void restartChild(boolean hasWorked) {
         child().close();
-        checkStored(scene.durable(child().ledger));
+        checkStored(hasWorked ? required() : scene.durable(child().ledger));
         if (!peer().isRunning()) { // a check has failed between killing the peer and starting it again
             startPeer();
         }
@@ -222,18 +228,20 @@ final class Run {
     }
 
     private void startChild() {
+        String heap = scene.heapMegabytes() + "m";
         Jvm jvm = Jvm.of(ChildMain.class)
-                .options("-Xmx" + scene.heapMegabytes() + "m", collector)
+                .options("-Xms" + heap, "-Xmx" + heap, collector)
+                .options("-XX:ParallelGCThreads=1", "-XX:-ClassUnloading") // a shortage has dozens of full collections
                 .preferring(settings.jars());
         children.add(new Child("child" + children.size(), scene.child(), jvm, folder));
         note("started " + child().name + " with " + collector);
-        ask(child(), "pause");
+        ask(child(), "pause", PATIENCE_WITH_THE_MACHINE);
     }
 
     /** Starts the peer, or the successor of one that was killed. */
     void startPeer() {
         peers.add(scene.startPeer(this));
-        ask(peer(), "pause");
+        ask(peer(), "pause", PATIENCE_WITH_THE_MACHINE);
     }
 
     Side healthyService(List<String> arguments) {
@@ -250,8 +258,12 @@ final class Run {
 
     /** Returns the answer to a command. The check fails if the command fails or hangs. */
     String ask(Side side, String command) {
+        return ask(side, command, settings.patience());
+    }
+
+    private static String ask(Side side, String command, Duration limit) {
         try {
-            return side.send(command).get(settings.patience().toSeconds(), TimeUnit.SECONDS);
+            return side.send(command).get(limit.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException failure) {
             throw new AssertionError(side.name + " does not answer \"" + command + "\": " + failure, failure);
         } catch (InterruptedException interrupt) {

@@ -18,7 +18,7 @@ abstract class Scene {
     abstract Side startPeer(Run run);
 
     int heapMegabytes() {
-        return 64;
+        return 48;
     }
 
     boolean childWrites() {

@@ -35,9 +35,12 @@ final class Servers {
     }
 
     static synchronized void stop() throws IOException {
-        try (PostgresCluster oldDatabase = database;
-                LocalBroker oldBroker = broker) {
+        if (database != null) {
+            database.close();
             database = null;
+        }
+        if (broker != null) {
+            broker.close();
             broker = null;
         }
     }

@@ -82,7 +82,7 @@ class SpacesPart implements Part {
 
     @Override
     public String report() {
-        return Reports.of(spaces);
+        return Reports.of(spaces, spaces.store());
     }
 
     @Override

@@ -23,7 +23,7 @@ final class StarterScene extends Scene {
 
     @Override
     int heapMegabytes() {
-        return 96;
+        return 64;
     }
 
     @Override
