@@ -74,10 +74,10 @@ final class Run {
         }
     }
 
-    private void causeShortages() throws InterruptedException {
+    private void causeShortages() {
         writers().forEach(writer -> ask(writer, "write"));
         for (int done = 0; done < settings.shortages(); done++) {
-            Thread.sleep(random.nextInt(1_500));
+            awaitWritesOfThePeer(random.nextInt(30));
             Shortage shortage = Shortage.values()[random.nextInt(Shortage.values().length)];
             boolean disconnects = random.nextInt(6) == 0;
             if (disconnects) {
@@ -89,6 +89,14 @@ final class Run {
                 scene.reconnect(this);
             }
         }
+    }
+
+    private void awaitWritesOfThePeer(int count) {
+        Ledger ledger = peer().ledger;
+        int target = ledger.with(Event.BEGUN).size() + count;
+        await(
+                "the peer begins " + count + " writes",
+                () -> ledger.with(Event.BEGUN).size() < target ? "it has not" : "");
     }
 
     private Outcome judge() throws IOException, InterruptedException {
