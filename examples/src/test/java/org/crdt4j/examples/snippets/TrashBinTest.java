@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,15 +28,20 @@ import org.junit.jupiter.api.Test;
 final class TrashBinTest {
 
     private final AtomicReference<String> failing = new AtomicReference<>("");
+    private final Store store = new MemoryStore();
     private final Spaces spaces =
-            Spaces.builder("editors").store(withFailures(new MemoryStore())).open();
+            Spaces.builder("editors").store(withFailures(store)).open();
     private final YServer server = YServer.builder(spaces).start();
     private final Space agenda = spaces.space("doc/agenda");
     private final Space bin = spaces.space("trash/4711");
 
     // snippet: yjs-trash
     static void move(Space from, Space to) {
+        if (from.name().equals(to.name())) {
+            return;
+        }
         from.refresh();
+        to.refresh(); // another server may just have deleted it
         byte[] content = ReplicatedYDocument.of(from, "document").read(YDocument::encode);
         to.confirm(() -> ReplicatedYDocument.of(to, "document").apply(content)).join();
         from.delete();
@@ -57,6 +63,18 @@ final class TrashBinTest {
                         throw new StoreException("the connection broke", null);
                     }
                     return method.invoke(real, arguments);
+                });
+    }
+
+    /* A process with this store hears nothing of the others, and its close() leaves their store open. */
+    private Store withoutNotifications() {
+        return (Store) Proxy.newProxyInstance(
+                Store.class.getClassLoader(),
+                new Class<?>[] {Store.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "listen" -> (Store.Subscription) () -> {};
+                    case "close" -> null;
+                    default -> method.invoke(store, arguments);
                 });
     }
 
@@ -94,6 +112,37 @@ final class TrashBinTest {
                 assertEquals(List.of(), spaces.list("trash/", "", 10));
             }
         }
+    }
+
+    @Test
+    void restoreAtAServerThatHasNotHeardOfTheDeletion_keepsTheDocument() throws Exception {
+        try (Page author = new Page(server.port(), "/agenda")) {
+            append(author, "budget");
+        }
+        agenda.confirm(() -> {}).join();
+        try (Spaces other = Spaces.builder("other")
+                .store(withoutNotifications())
+                .pollEvery(Duration.ofHours(1))
+                .open()) {
+            assertEquals("budget", textOf(other.space(agenda.name())));
+
+            move(agenda, bin);
+            move(other.space(bin.name()), other.space(agenda.name()));
+        }
+
+        agenda.refresh();
+        assertEquals("budget", textOf(agenda));
+    }
+
+    @Test
+    void renamingToTheSameName_keepsTheDocument() throws Exception {
+        try (Page author = new Page(server.port(), "/agenda")) {
+            append(author, "budget");
+        }
+
+        move(agenda, spaces.space("doc/agenda"));
+
+        assertEquals("budget", textOf(agenda));
     }
 
     @Test
