@@ -85,7 +85,12 @@ class SerializersTest {
                     .start();
             try {
                 assertTrue(process.waitFor(5, TimeUnit.MINUTES));
-                assertEquals(0, process.exitValue(), Files.readString(log));
+                assertEquals(
+                        0,
+                        process.exitValue(),
+                        "If this log names a class of a new type, give that class Serializable, the Kryo annotations and"
+                                + " writeReplace, as PnCounter.Tallies has them, and a row in FormTable:\n"
+                                + Files.readString(log));
             } finally {
                 process.destroyForcibly();
             }
