@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.server;
 
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,9 @@ final class Watchdog implements AutoCloseable {
     static final int SILENT_ROUNDS = 10;
 
     static final System.Logger LOGGER = System.getLogger("org.crdt4j.server");
+
+    /** The system frees the port only when the old acceptor has left its call, so the first attempts to listen again may fail. */
+    static final int QUIET_ATTEMPTS = 5;
 
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final long CLOSING_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -39,6 +43,7 @@ final class Watchdog implements AutoCloseable {
     private boolean isDown;
 
     private boolean isRestarting;
+    private int failedRestarts;
 
     private @Nullable Thread restarter;
 
@@ -106,12 +111,16 @@ final class Watchdog implements AutoCloseable {
         } catch (Throwable thrown) { // the next round tries again
             if (Shortage.isCauseOf(thrown)) {
                 failure.survived(restarting, thrown);
-            } else if (!isInterrupted) {
+            } else if (!isInterrupted && !(thrown instanceof IOException && isEarlyAttempt())) {
                 failure.report(restarting, thrown);
             }
         } finally {
             endRestart(isUp);
         }
+    }
+
+    private synchronized boolean isEarlyAttempt() {
+        return failedRestarts < QUIET_ATTEMPTS;
     }
 
     private synchronized boolean beginRestart() {
@@ -124,6 +133,7 @@ final class Watchdog implements AutoCloseable {
         restarter = null;
         isRestarting = false;
         isDown = !isUp;
+        failedRestarts = isUp ? 0 : failedRestarts + 1;
         silentRounds = 0;
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
@@ -25,6 +26,8 @@ import org.crdt4j.yjs.endpoint.YEditors;
 import org.crdt4j.yjs.endpoint.YGrant;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.SelectorManager;
+import org.eclipse.jetty.util.IO;
+import org.eclipse.jetty.util.component.LifeCycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,6 +113,60 @@ final class ShortagesTest {
         }
     }
 
+    /* Ends a selector, and keeps the port in use for some attempts to listen again. */
+    private void restartBesideAnotherListener(int attempts) throws IOException {
+        CompletableFuture<Void> hasStarted = new CompletableFuture<>();
+        server.connector().addEventListener(new LifeCycle.Listener() {
+            private ServerSocket other;
+            private int failures;
+
+            @Override
+            public synchronized void lifeCycleStarting(LifeCycle connector) {
+                Await.until("the port is taken", () -> other != null || takesPort());
+            }
+
+            private boolean takesPort() {
+                try {
+                    other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+                    return true;
+                } catch (IOException notFreeYet) {
+                    return false;
+                }
+            }
+
+            @Override
+            public synchronized void lifeCycleFailure(LifeCycle connector, Throwable cause) {
+                if (++failures == attempts) {
+                    IO.close(other);
+                }
+            }
+
+            @Override
+            public void lifeCycleStarted(LifeCycle connector) {
+                hasStarted.complete(null);
+            }
+        });
+        selector().getSelector().close();
+        server.watchdog().check();
+        hasStarted.join();
+        Await.until("the server listens", this::listens);
+    }
+
+    @Test
+    void portThatIsInUseForAMoment_isNotReported() throws IOException {
+        restartBesideAnotherListener(1);
+
+        assertEquals(Optional.empty(), server.threadFailure());
+    }
+
+    @Test
+    @Tag("long")
+    void portThatStaysInUse_isReported_andTakenWhenItIsFree() throws IOException {
+        restartBesideAnotherListener(Watchdog.QUIET_ATTEMPTS + 1);
+
+        assertTrue(server.threadFailure().orElseThrow().contains("Failed to bind"));
+    }
+
     @Test
     void selectorWhoseLoopHasStopped_isReplaced_andTheSocketsThatWaitForItAreClosed() throws IOException {
         ProbedSelector before = selector();
@@ -176,10 +233,22 @@ final class ShortagesTest {
             assertFalse(key.channel().isOpen());
 
             secure.watchdog().close();
-            secure.connector().restartOn(secure.port());
+            int securePort = secure.port();
+            Await.until("the port is free again", () -> restarts(secure, securePort));
             try (Socket later = sockets.createSocket("127.0.0.1", secure.port())) {
                 assertTrue(isAnswered(later));
             }
+        }
+    }
+
+    private static boolean restarts(SocketServer server, int port) {
+        try {
+            server.connector().restartOn(port);
+            return true;
+        } catch (IOException notFreeYet) {
+            return false;
+        } catch (Exception failure) {
+            throw new AssertionError(failure);
         }
     }
 
