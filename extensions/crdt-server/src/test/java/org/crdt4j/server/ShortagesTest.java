@@ -260,8 +260,15 @@ final class ShortagesTest {
 
     /* The answer to a ping shows that the upgrade is over. */
     private static Socket upgrade(Socket socket) throws IOException {
-        String request = "GET /notes HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
-                + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: c2l4dGVlbiBieXRlcyBvaw==\r\n\r\n";
+        String request = String.join(
+                "\r\n",
+                "GET /notes HTTP/1.1",
+                "Host: localhost",
+                "Connection: Upgrade",
+                "Upgrade: websocket",
+                "Sec-WebSocket-Version: 13",
+                "Sec-WebSocket-Key: c2l4dGVlbiBieXRlcyBvaw==",
+                "\r\n");
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         assertEquals('H', socket.getInputStream().read());
         socket.getOutputStream().write(MASKED_PING);
