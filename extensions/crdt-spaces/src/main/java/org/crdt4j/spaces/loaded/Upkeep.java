@@ -16,8 +16,6 @@ import org.crdt4j.spaces.threads.Workers;
 /** The work that open spaces do at intervals. Thread-safe. */
 public final class Upkeep {
 
-    /* With many loaded spaces a round takes long. The pause then grows, so that it takes a twentieth of a thread. */
-    private static final int PAUSE_FACTOR = 20;
     private static final int ROUNDS_TO_A_THOROUGH_ONE = 10;
 
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -70,7 +68,8 @@ public final class Upkeep {
 
     private void repeat(long interval, String problem, Runnable work) {
         Duration pause = Duration.ofNanos(interval);
-        timer.repeatPaced("the upkeep", pause, pause, () -> Math.max(interval, PAUSE_FACTOR * attempt(problem, work)));
+        Pace pace = new Pace(interval);
+        timer.repeatPaced("the upkeep", pause, pause, () -> pace.pauseAfter(attempt(problem, work)));
     }
 
     /* returns how long it took, unless it failed: that time was spent waiting */
@@ -78,7 +77,7 @@ public final class Upkeep {
         long start = System.nanoTime();
         try {
             work.run();
-            return Math.min(LONGEST_NANOS, System.nanoTime() - start);
+            return System.nanoTime() - start;
         } catch (Throwable failure) {
             diagnostics.failed(problem, failure);
             return 0;
