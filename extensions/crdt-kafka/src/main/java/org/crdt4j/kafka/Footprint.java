@@ -121,7 +121,7 @@ final class Footprint {
     void measureHeap() {
         if (isMeasuringHeap.compareAndSet(false, true)) {
             try {
-                long before = growth;
+                long before = totalGrowth();
                 measuredHeap(housekeeping.heap(), before);
             } finally {
                 isMeasuringHeap.set(false);
@@ -129,8 +129,12 @@ final class Footprint {
         }
     }
 
-    private synchronized void measuredHeap(long heapBytes, long growthBefore) {
-        estimate.measured(heapBytes, growthBefore);
+    private synchronized long totalGrowth() {
+        return estimate.totalGrowth();
+    }
+
+    private synchronized void measuredHeap(long heapBytes, long totalGrowthBefore) {
+        estimate.measured(heapBytes, totalGrowthBefore);
         report();
     }
 

@@ -27,6 +27,7 @@ public final class HeapEstimate {
 
     private long measured;
     private long growth;
+    private long growthInMeasurements;
     private boolean hasKeptReads;
 
     /** Makes a guess before a space is decoded. */
@@ -84,10 +85,21 @@ public final class HeapEstimate {
         return growth > LOOSE * (measured + 8 * LEAST_GROWTH);
     }
 
-    /** Records a measurement that began at some growth. */
-    public void measured(long bytes, long growthBefore) {
-        measured = bytes + bytes / 8; // the measurement is off by up to a tenth
-        growth = Math.max(0, growth - growthBefore);
+    /** Returns all growth so far, including the growth that measurements have replaced. It never decreases. */
+    public long totalGrowth() {
+        return growthInMeasurements + growth;
+    }
+
+    /**
+     * Records a measurement that began at some {@linkplain #totalGrowth total growth}. Measurements can overlap, so this one is ignored if a
+     * later one has been recorded already.
+     */
+    public void measured(long bytes, long totalGrowthBefore) {
+        if (totalGrowthBefore >= growthInMeasurements) {
+            measured = bytes + bytes / 8; // the measurement is off by up to a tenth
+            growth = totalGrowth() - totalGrowthBefore;
+            growthInMeasurements = totalGrowthBefore;
+        }
     }
 
     /** Returns the most that the data can take, without the margins of {@link #heap}. It is the measurement itself if there is no growth. */
