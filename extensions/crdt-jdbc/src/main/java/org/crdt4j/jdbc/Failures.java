@@ -2,14 +2,13 @@
 package org.crdt4j.jdbc;
 
 import java.sql.SQLException;
-import java.util.Set;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.threads.Shortage;
 
-/** Turns what a driver throws into what a store throws. */
+/** Turns what a driver throws into what a store throws. It has no static initializer, since its first use may come during a lack of heap. */
 final class Failures {
-    /** A prepared statement exists twice, or not at all. */
-    private static final Set<String> OF_POOLERS = Set.of("42P05", "26000");
+    private static final String STATEMENT_EXISTS_TWICE = "42P05";
+    private static final String STATEMENT_IS_MISSING = "26000";
 
     /** SQLite's driver replaces an {@link OutOfMemoryError} by an exception that has only this text. */
     private static final String NO_HEAP_IN_SQLITE = "Out of memory";
@@ -33,7 +32,8 @@ final class Failures {
         if (PoolConnections.isReadOnly(failure)) {
             return "the connections lead to a standby or a read-only database, but spaces need the primary;"
                     + " if the URL has several hosts, add targetServerType=primary (" + failure.getMessage() + ")";
-        } else if (OF_POOLERS.contains(String.valueOf(failure.getSQLState()))) {
+        } else if (STATEMENT_EXISTS_TWICE.equals(failure.getSQLState())
+                || STATEMENT_IS_MISSING.equals(failure.getSQLState())) {
             return failure.getMessage() + " (behind PgBouncer in transaction mode, add prepareThreshold=0 to the URL)";
         }
         return String.valueOf(failure.getMessage());

@@ -116,8 +116,13 @@ final class FileConnections implements Connections {
                 discard(); // the driver closes a statement that has failed
                 throw failure;
             } catch (RuntimeException | Error failure) {
-                if (Failures.leavesConnectionInDoubt(failure)) {
-                    discard();
+                boolean isInDoubt = true; // the check can lack heap too
+                try {
+                    isInDoubt = Failures.leavesConnectionInDoubt(failure);
+                } finally {
+                    if (isInDoubt) {
+                        discard();
+                    }
                 }
                 throw failure;
             } finally {

@@ -90,6 +90,14 @@ final class ShortagesTest {
         return Intercepted.of(fixtures.pool("jdbc:sqlite:" + folder.resolve("app.db"), pool -> {}), sql -> allocate());
     }
 
+    /* By default Hikari keeps its pool full. With a lower minimum, it replaces no broken connection for a caller that is waiting already. */
+    private DataSource poolOfOne(String url) {
+        return fixtures.pool(url, pool -> {
+            pool.setMaximumPoolSize(1);
+            pool.setMinimumIdle(1);
+        });
+    }
+
     private Spaces open(Store store) {
         return fixtures.closing(Spaces.builder("shop").store(store).open());
     }
@@ -165,7 +173,7 @@ final class ShortagesTest {
     void connectionThatHasMetALackOfHeap_isNotLentAgain() throws SQLException {
         Fixtures.assumePostgres();
         String url = PostgresCluster.shared().newSchema();
-        PoolConnections one = new PoolConnections(fixtures.pool(url, pool -> pool.setMaximumPoolSize(1)));
+        PoolConnections one = new PoolConnections(poolOfOne(url));
         String before = one.use(false, session -> session.text("select pg_backend_pid()"));
 
         assertThrows(
@@ -178,10 +186,61 @@ final class ShortagesTest {
     }
 
     @Test
+    void connectionWhoseFailureCannotBeExamined_isNotUsedAgain() throws SQLException {
+        Fixtures.assumePostgres();
+        Connections file = new FileConnections(folder.resolve("file.db"));
+        fixtures.closing(file::close);
+        DataSource pool = poolOfOne(PostgresCluster.shared().newSchema());
+        RuntimeException failure = new IllegalStateException() {
+            @Override
+            public synchronized Throwable getCause() {
+                throw new OutOfMemoryError("injected");
+            }
+        };
+        String create = "create temporary table of_this_connection (id int)";
+        for (Connections connections : new Connections[] {file, new PoolConnections(pool)}) {
+            assertThrows(
+                    OutOfMemoryError.class,
+                    () -> connections.use(true, session -> {
+                        session.execute(create);
+                        throw failure;
+                    }));
+
+            int rows = connections.use(true, session -> session.update(create));
+            assertEquals(0, rows);
+        }
+    }
+
+    @Test
+    void listeningConnectionThatHasMetALackOfHeap_getsNoFurtherStatement() {
+        Fixtures.assumePostgres();
+        String url = PostgresCluster.shared().newSchema();
+        Set<String> statements = ConcurrentHashMap.newKeySet();
+        DataSource listening = Intercepted.of(Fixtures.source(url), statements::add);
+        JdbcStore store =
+                fixtures.closing(JdbcStore.of(Fixtures.source(url), listening).createSchema());
+        Store.Listener withoutHeap = new Store.Listener() {
+            @Override
+            public void changed(String space, long tag, long writer) {}
+
+            @Override
+            public void listening() {
+                allocate();
+            }
+        };
+
+        failForAWhile("crdt4j-jdbc-listen", new OutOfMemoryError("injected"), () -> store.listen(withoutHeap));
+
+        Await.until("the store listens", () -> !store.missesSignals());
+        assertTrue(statements.stream().anyMatch(sql -> sql.startsWith("listen ")), statements::toString);
+        assertTrue(statements.stream().noneMatch(sql -> sql.startsWith("unlisten ")), statements::toString);
+    }
+
+    @Test
     void transactionWhoseRollbackLacksHeap_doesNotKeepTheLockOfSqlite() throws SQLException {
         Connections file = new FileConnections(folder.resolve("file.db"));
         fixtures.closing(file::close);
-        DataSource pool = fixtures.pool("jdbc:sqlite:" + folder.resolve("pool.db"), one -> one.setMaximumPoolSize(1));
+        DataSource pool = poolOfOne("jdbc:sqlite:" + folder.resolve("pool.db"));
         for (Connections connections : new Connections[] {file, new PoolConnections(pool)}) {
             assertThrows(
                     OutOfMemoryError.class,
