@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The manual's steps by which a script restores a deleted document, with the real providers. */
 @Tag("long")
 @Timeout(600)
-final class TrashBinTest {
+final class RestoreByScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"y-websocket", "4"})
