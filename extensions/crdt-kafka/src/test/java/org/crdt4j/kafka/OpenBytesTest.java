@@ -184,8 +184,8 @@ final class OpenBytesTest {
                 instance.engine().shards.trim();
                 assertEquals(SHARDS, instance.stats().openShards());
             }
-            // Only the background thread trims here, since two threads could each close a shard.
             readIds(tooSmall);
+            tooSmall.engine().shards.trim(); // beside the background thread
             Await.equal(SHARDS - 1, () -> tooSmall.stats().openShards());
         }
     }

@@ -7,6 +7,7 @@ import static org.crdt4j.faults.Processes.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,8 @@ import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Cached;
 import org.crdt4j.spaces.cache.Confirmations;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The cache on its own, with what only a log like Kafka's needs of it. */
 final class CacheTest {
@@ -35,6 +38,7 @@ final class CacheTest {
         volatile boolean stale;
         volatile boolean isBusy;
         volatile Runnable duringCheck = () -> {};
+        volatile Runnable beforeLeaving = () -> {};
 
         Value(String key) {
             super(cache);
@@ -45,6 +49,11 @@ final class CacheTest {
         protected boolean isStale() {
             duringCheck.run();
             return stale;
+        }
+
+        @Override
+        protected void beforeUnloading() {
+            beforeLeaving.run();
         }
 
         @Override
@@ -130,6 +139,59 @@ final class CacheTest {
         use("e");
 
         assertEquals(List.of("close b", "drain c", "close c"), events);
+    }
+
+    /** The ways in which a thread makes room. */
+    private enum Way {
+        TRIM,
+        SHRINK,
+        RELEASE,
+        LOAD
+    }
+
+    private void makeRoom(Way way) {
+        switch (way) {
+            case TRIM -> cache.trim();
+            case SHRINK -> cache.shrinkTo(100);
+            case RELEASE -> cache.release(cache.acquireIfReady("c"));
+            case LOAD -> use("d");
+        }
+    }
+
+    /** Lets another thread work just when the first one is about to unload the value of a key. */
+    private void whileUnloading(String key, Runnable work) {
+        Value value = cache.peek(key);
+        value.beforeLeaving = () -> {
+            value.beforeLeaving = () -> {};
+            done(CompletableFuture.runAsync(work, task -> new Thread(task).start()));
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void roomThatAnotherThreadHasJustMade_isNotMadeAgain(Way way) {
+        use("abc");
+        cache.peek("a").resize(10);
+        cache.peek("b").resize(65);
+        Value chosenFirst = cache.peek("a");
+        whileUnloading("a", cache::trim);
+
+        makeRoom(way);
+
+        assertEquals(List.of("close b"), events);
+        assertSame(chosenFirst, cache.acquireIfReady("a"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TRIM", "SHRINK", "RELEASE"})
+    void lastValue_staysAboveTheBudget_whenTwoThreadsMakeRoom(Way way) {
+        use("ac");
+        cache.values().forEach(value -> value.resize(500));
+        whileUnloading("a", cache::trim);
+
+        makeRoom(way);
+
+        assertEquals(List.of("close c"), events);
     }
 
     @Test
