@@ -16,10 +16,10 @@ import * as Y from 'yjs'
 
 console.log = console.info = console.error // standard output is for answers
 
-const until = async condition => {
+const until = async (condition, state) => {
   const end = Date.now() + 120_000
   while (!condition()) {
-    if (Date.now() > end) throw new Error('never true: ' + condition)
+    if (Date.now() > end) throw new Error('never true: ' + condition + (state ? ', with ' + JSON.stringify(state()) : ''))
     await new Promise(resolve => setTimeout(resolve, 5))
   }
   return true
@@ -33,7 +33,10 @@ const page = (doc, provider, events) => ({
   type: text => doc.getText('notes').insert(doc.getText('notes').length, text),
   name: user => provider.awareness.setLocalStateField('user', user),
   users: () => [...provider.awareness.getStates().values()].map(state => state.user).filter(Boolean).sort().join(),
-  saved: () => until(() => provider.synced && !provider.unsyncedChanges)
+  saved: () => until(
+    () => provider.synced && !provider.unsyncedChanges,
+    () => ({ synced: provider.synced, unsyncedChanges: provider.unsyncedChanges, events })
+  )
 })
 
 // What a provider throws in an event handler would show only in the console of a browser.

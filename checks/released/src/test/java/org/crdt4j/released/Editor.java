@@ -13,16 +13,15 @@ import java.util.function.Consumer;
 import org.crdt4j.yjs.YDocument;
 
 /** A page that edits a document through the protocol of y-websocket. It takes messages only while the test calls it. */
-final class Editor implements WebSocket.Listener, AutoCloseable {
+final class Editor implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final byte SYNC = 0;
     private static final byte STATE_VECTOR = 0;
     private static final byte ANSWER = 1;
     private static final byte UPDATE = 2;
 
-    private final Queue<byte[]> inbox = new ConcurrentLinkedQueue<>();
-    private final ByteArrayOutputStream partial = new ByteArrayOutputStream();
     private final YDocument document;
+    private Incoming incoming = new Incoming();
     private WebSocket socket;
     private boolean isAnswered;
 
@@ -33,7 +32,7 @@ final class Editor implements WebSocket.Listener, AutoCloseable {
     /** Connects, and waits until the page has the server's document. */
     Editor open(AnySpaces server, String name) {
         URI address = URI.create("ws://127.0.0.1:" + server.port() + "/editors/" + name);
-        socket = Waiting.forResult(HTTP.newWebSocketBuilder().buildAsync(address, this));
+        socket = Waiting.forResult(HTTP.newWebSocketBuilder().buildAsync(address, incoming));
         isAnswered = false;
         send(STATE_VECTOR, document.stateVector());
         Waiting.until("the document " + name, () -> {
@@ -65,7 +64,7 @@ final class Editor implements WebSocket.Listener, AutoCloseable {
     }
 
     private void takeMessages() {
-        for (byte[] bytes = inbox.poll(); bytes != null; bytes = inbox.poll()) {
+        for (byte[] bytes = incoming.inbox.poll(); bytes != null; bytes = incoming.inbox.poll()) {
             ByteBuffer message = ByteBuffer.wrap(bytes);
             if (message.get() == SYNC) {
                 byte step = message.get();
@@ -96,17 +95,24 @@ final class Editor implements WebSocket.Listener, AutoCloseable {
                 socket.sendBinary(message.put((byte) length).put(payload).flip(), true));
     }
 
-    @Override
-    public CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean isLast) {
-        byte[] part = new byte[data.remaining()];
-        data.get(part);
-        partial.writeBytes(part);
-        if (isLast) {
-            inbox.add(partial.toByteArray());
-            partial.reset();
+    /** What one connection has received. Its late or incomplete messages must not mix with those of the next. */
+    private static final class Incoming implements WebSocket.Listener {
+
+        private final Queue<byte[]> inbox = new ConcurrentLinkedQueue<>();
+        private final ByteArrayOutputStream partial = new ByteArrayOutputStream();
+
+        @Override
+        public CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean isLast) {
+            byte[] part = new byte[data.remaining()];
+            data.get(part);
+            partial.writeBytes(part);
+            if (isLast) {
+                inbox.add(partial.toByteArray());
+                partial.reset();
+            }
+            from.request(1);
+            return null;
         }
-        from.request(1);
-        return null;
     }
 
     /** Disconnects. The page keeps its copy, and can be opened again. */
@@ -115,7 +121,7 @@ final class Editor implements WebSocket.Listener, AutoCloseable {
         if (socket != null) {
             socket.abort();
             socket = null;
-            inbox.clear();
+            incoming = new Incoming();
         }
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
@@ -77,10 +78,19 @@ public final class Line {
 
     /** Waits for a condition, with a limit of minutes. */
     public static void until(BooleanSupplier condition) {
+        await(condition, () -> "the condition did not become true");
+    }
+
+    /** Waits for a condition on an object. A failure shows the object as it is at the end of the wait. */
+    public static void until(Object observed, BooleanSupplier condition) {
+        await(condition, () -> "the condition did not become true for " + observed);
+    }
+
+    private static void await(BooleanSupplier condition, Supplier<String> problem) {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw gaveUp("the condition did not become true");
+                throw gaveUp(problem.get());
             }
             LockSupport.parkNanos(500_000);
         }

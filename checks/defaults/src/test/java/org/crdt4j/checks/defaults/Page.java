@@ -16,7 +16,7 @@ import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
 
 /** A page that edits a map through the protocol of y-websocket. Like a browser, it reconnects and sends what the server lacks. */
-final class Page implements WebSocket.Listener {
+final class Page {
 
     static final String DOCUMENT = "notes";
 
@@ -28,8 +28,7 @@ final class Page implements WebSocket.Listener {
 
     private final URI address;
     private final YDocument document = new YDocument();
-    private final Queue<byte[]> inbox = new ConcurrentLinkedQueue<>();
-    private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+    private Incoming incoming = new Incoming();
     private WebSocket socket;
 
     Page(int port) {
@@ -49,7 +48,7 @@ final class Page implements WebSocket.Listener {
         if (!isConnected()) {
             connect();
         }
-        for (byte[] message = inbox.poll(); message != null; message = inbox.poll()) {
+        for (byte[] message = incoming.inbox.poll(); message != null; message = incoming.inbox.poll()) {
             ByteInput in = new ByteInput(message);
             if (in.octet() == SYNC) {
                 int step = in.octet();
@@ -68,8 +67,9 @@ final class Page implements WebSocket.Listener {
     }
 
     private void connect() {
+        incoming = new Incoming();
         try {
-            socket = HTTP.newWebSocketBuilder().buildAsync(address, this).join();
+            socket = HTTP.newWebSocketBuilder().buildAsync(address, incoming).join();
             send(STATE_VECTOR, document.stateVector());
         } catch (CompletionException refused) {
             System.out.println("a page cannot connect: " + refused.getCause());
@@ -86,16 +86,23 @@ final class Page implements WebSocket.Listener {
         }
     }
 
-    @Override
-    public CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean isLast) {
-        while (data.hasRemaining()) {
-            parts.write(data.get());
+    /** What one connection has received. Its late or incomplete messages must not mix with those of the next. */
+    private static final class Incoming implements WebSocket.Listener {
+
+        private final Queue<byte[]> inbox = new ConcurrentLinkedQueue<>();
+        private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+
+        @Override
+        public CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean isLast) {
+            while (data.hasRemaining()) {
+                parts.write(data.get());
+            }
+            if (isLast) {
+                inbox.add(parts.toByteArray());
+                parts.reset();
+            }
+            from.request(1);
+            return null;
         }
-        if (isLast) {
-            inbox.add(parts.toByteArray());
-            parts.reset();
-        }
-        from.request(1);
-        return null;
     }
 }

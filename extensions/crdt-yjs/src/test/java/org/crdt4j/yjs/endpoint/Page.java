@@ -18,8 +18,8 @@ import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
 
-/** A Hocuspocus provider with one document on a socket of its own. It reads only within {@link #until}. */
-final class Page implements SocketConnection {
+/** A Hocuspocus provider with one document, and a new socket for each connection. It reads only within {@link #until}. */
+final class Page {
 
     /** A kind of message that the protocol does not use. */
     static final int CUSTOM = 100;
@@ -27,7 +27,6 @@ final class Page implements SocketConnection {
     final YDocument document = new YDocument();
     final Map<Long, String> present = new TreeMap<>();
     final List<String> events = new ArrayList<>();
-    final Queue<byte[]> arrived = new ConcurrentLinkedQueue<>();
     SocketSession session;
     String token;
     int unsynced;
@@ -35,15 +34,15 @@ final class Page implements SocketConnection {
     volatile int closeCode;
     volatile long queuedBytes;
 
-    /** Runs at the start of each call that the server makes of this socket. */
+    /** Runs at the start of each call that the server makes of a socket of this page. */
     volatile Runnable beforeCall = () -> {};
 
-    /** For each call of {@link #sendTogether} that has ended, the number of its messages. */
+    /** For each call of {@link Socket#sendTogether} that has ended, the number of its messages. */
     final Queue<Integer> groups = new ConcurrentLinkedQueue<>();
 
     private final String name;
     private final List<byte[]> queued = new ArrayList<>();
-    private final AtomicInteger sent = new AtomicInteger();
+    private volatile Socket socket;
     private boolean isOffline;
     private YEditors editors;
 
@@ -73,12 +72,14 @@ final class Page implements SocketConnection {
         if (session != null) {
             session.closed();
         }
-        arrived.clear();
-        closeCode = 0;
+        synchronized (this) {
+            socket = new Socket();
+            closeCode = 0;
+        }
         isSynced = false;
         unsynced = 1;
         editors = to;
-        session = to.open(Handshake.of("/", Map.of(), null), this);
+        session = to.open(Handshake.of("/", Map.of(), null), socket);
         sendToken();
         sync(Messages.STATE_VECTOR, document.stateVector());
         isOffline = false;
@@ -145,9 +146,9 @@ final class Page implements SocketConnection {
     }
 
     Page until(BooleanSupplier condition) {
-        Line.until(() -> {
+        Line.until(this, () -> {
             editors.tick();
-            for (byte[] next = arrived.poll(); next != null; next = arrived.poll()) {
+            for (byte[] next = socket.arrived.poll(); next != null; next = socket.arrived.poll()) {
                 take(new ByteInput(next));
             }
             return condition.getAsBoolean();
@@ -187,31 +188,51 @@ final class Page implements SocketConnection {
     }
 
     @Override
-    public void send(byte[] message) {
-        beforeCall.run();
-        if (closeCode == 0) {
-            sent.incrementAndGet();
-            arrived.add(message);
+    public String toString() {
+        return "the page of " + name + " with isSynced=" + isSynced + ", unsynced=" + unsynced + ", closeCode="
+                + closeCode + ", events=" + events + ", present=" + present + " and " + socket.arrived.size()
+                + " unread messages";
+    }
+
+    /** One connection. The server may still send to it or close it when the page has opened the next, which must not notice that. */
+    private final class Socket implements SocketConnection {
+
+        private final Queue<byte[]> arrived = new ConcurrentLinkedQueue<>();
+        private final AtomicInteger sent = new AtomicInteger();
+
+        @Override
+        public void send(byte[] message) {
+            beforeCall.run();
+            if (closeCode == 0) {
+                sent.incrementAndGet();
+                arrived.add(message);
+            }
         }
-    }
 
-    @Override
-    public void sendTogether(Runnable sending) {
-        beforeCall.run();
-        int before = sent.get();
-        sending.run();
-        groups.add(sent.get() - before);
-    }
+        @Override
+        public void sendTogether(Runnable sending) {
+            beforeCall.run();
+            int before = sent.get();
+            sending.run();
+            if (this == socket) {
+                groups.add(sent.get() - before);
+            }
+        }
 
-    @Override
-    public long queuedBytes() {
-        beforeCall.run();
-        return queuedBytes;
-    }
+        @Override
+        public long queuedBytes() {
+            beforeCall.run();
+            return queuedBytes;
+        }
 
-    @Override
-    public void close(int code, String reason) {
-        beforeCall.run();
-        closeCode = code;
+        @Override
+        public void close(int code, String reason) {
+            beforeCall.run();
+            synchronized (Page.this) {
+                if (this == socket) {
+                    closeCode = code;
+                }
+            }
+        }
     }
 }

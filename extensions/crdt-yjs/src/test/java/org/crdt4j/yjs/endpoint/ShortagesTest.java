@@ -68,7 +68,7 @@ final class ShortagesTest {
     }
 
     private static void reconnectUntil(YEditors editors, List<Page> pages, BooleanSupplier condition) {
-        Line.until(() -> {
+        Line.until(pages, () -> {
             for (Page page : pages) {
                 if (page.closeCode != 0) {
                     page.connect(editors);
@@ -92,7 +92,7 @@ final class ShortagesTest {
         }
         page.type("and waiting");
 
-        Line.until(() -> page.closeCode == YSession.FAILED);
+        Line.until(page, () -> page.closeCode == YSession.FAILED);
         page.connect(editors);
         page.saved();
         assertEquals("lost and waiting", stored(editors, "notes"));
@@ -112,7 +112,7 @@ final class ShortagesTest {
         editors.broadcast("notes", "hello");
         page.type("typed meanwhile");
 
-        Line.until(() -> page.closeCode == YSession.FAILED);
+        Line.until(page, () -> page.closeCode == YSession.FAILED);
         page.connect(editors);
         page.saved();
         assertEquals("typed meanwhile", stored(editors, "notes"));
@@ -172,7 +172,7 @@ final class ShortagesTest {
         lacking.set(2);
         editors.accessChanged("notes");
 
-        Line.until(() -> page.closeCode == YSession.FAILED);
+        Line.until(page, () -> page.closeCode == YSession.FAILED);
         assertEquals(0, editors.sessions("notes"));
     }
 
