@@ -12,11 +12,13 @@ import org.crdt4j.server.YServer;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * Wrote the replica and the SQLite database in each {@code VERSION-deletions.zip}, with the jars of that release: {@code java -cp <released
- * jars>:<test classes>:<their dependencies> org.crdt4j.released.DeletionsProgram DIRECTORY}. Both have the records of deleted documents. The
- * constants describe recorded data, so never change them.
+ * jars>:<test classes>:<their dependencies> org.crdt4j.released.DeletionsProgram DIRECTORY URL}. Since 1.4.0 it also writes to the empty
+ * PostgreSQL schema of the URL, and {@code tables.sql} is the output of {@code pg_dump --inserts} without the schema. All have the records of
+ * deleted documents. The constants describe recorded data, so never change them.
  */
 final class DeletionsProgram {
     static final YDocument ANN = written(1, "by Ann");
@@ -38,18 +40,21 @@ final class DeletionsProgram {
                 .open();
     }
 
+    static Spaces openPostgres(String url) {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(url);
+        return Spaces.builder("server")
+                .store(JdbcStore.of(source).createSchema())
+                .open();
+    }
+
     public static void main(String[] arguments) {
         Path directory = Path.of(arguments[0]);
-        try (Spaces spaces = openSpaces(directory);
-                YServer server = YServer.builder(spaces).start()) {
-            BiConsumer<String, Runnable> store = (name, change) ->
-                    Waiting.forResult(spaces.space("doc/" + name).confirm(change));
-            deleteOnce(server, store);
-            deleteTwiceAndUseAgain(server, store);
-            store.accept("space", () -> server.document("space").apply(ANN.encode()));
-            spaces.space("doc/space").delete();
+        try (Spaces sqlite = openSpaces(directory);
+                Spaces postgres = openPostgres(arguments[1])) {
+            deleteIn(sqlite);
+            deleteIn(postgres);
         }
-
         // One record is in the snapshot, and the other in the journal.
         Replica replica = openReplica(directory);
         YServer server = YServer.builder(replica).start();
@@ -57,6 +62,17 @@ final class DeletionsProgram {
         replica.checkpoint();
         deleteTwiceAndUseAgain(server, (name, change) -> change.run());
         Runtime.getRuntime().halt(0);
+    }
+
+    private static void deleteIn(Spaces spaces) {
+        try (YServer server = YServer.builder(spaces).start()) {
+            BiConsumer<String, Runnable> store = (name, change) ->
+                    Waiting.forResult(spaces.space("doc/" + name).confirm(change));
+            deleteOnce(server, store);
+            deleteTwiceAndUseAgain(server, store);
+            store.accept("space", () -> server.document("space").apply(ANN.encode()));
+            spaces.space("doc/space").delete();
+        }
     }
 
     private static void deleteOnce(YServer server, BiConsumer<String, Runnable> store) {

@@ -7,21 +7,21 @@ import static org.crdt4j.released.DeletionsProgram.CYD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.server.YServer;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.YDocument;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -29,22 +29,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  * a deleted document back after an upgrade.
  */
 @Tag("slow")
-@ParameterizedClass
-@ValueSource(strings = "1.3.0")
 final class StoredDeletionsTest {
-    @Parameter
-    String release;
-
     @TempDir
     Path directory;
 
-    @BeforeEach
-    void unpack() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"1.3.0", "1.4.0"})
+    void recordsInAReplica_refuseTheOldCopies(String release) throws IOException {
         Recordings.unzip(release + "-deletions.zip", directory);
-    }
-
-    @Test
-    void recordsInAReplica_refuseTheOldCopies() {
         try (Replica replica = DeletionsProgram.openReplica(directory);
                 YServer server = YServer.builder(replica).start()) {
             assertEquals(
@@ -54,9 +46,25 @@ final class StoredDeletionsTest {
         }
     }
 
-    @Test
-    void recordsInADatabase_refuseTheOldCopies() {
+    @ParameterizedTest
+    @ValueSource(strings = {"1.3.0", "1.4.0"})
+    void recordsInSqlite_refuseTheOldCopies(String release) throws IOException {
+        Recordings.unzip(release + "-deletions.zip", directory);
         try (Spaces spaces = DeletionsProgram.openSpaces(directory);
+                YServer server = YServer.builder(spaces).start()) {
+            assertOnlyOldCopiesAreRefused(server);
+            assertRefused(server, "space", ANN, "");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "1.4.0")
+    void recordsInPostgres_refuseTheOldCopies(String release) throws IOException {
+        assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
+        Recordings.unzip(release + "-deletions.zip", directory);
+        String url = PostgresCluster.shared().newSchema();
+        PostgresCluster.execute(url, Files.readString(directory.resolve("tables.sql")));
+        try (Spaces spaces = DeletionsProgram.openPostgres(url);
                 YServer server = YServer.builder(spaces).start()) {
             assertOnlyOldCopiesAreRefused(server);
             assertRefused(server, "space", ANN, "");

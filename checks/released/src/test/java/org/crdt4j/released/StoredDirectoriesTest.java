@@ -116,6 +116,12 @@ final class StoredDirectoriesTest {
                 "1.3.0-killed",
                 "1.3.0-torn",
                 "1.3.0-pieces",
+                "1.4.0-clean",
+                "1.4.0-crashed",
+                "1.4.0-generations",
+                "1.4.0-killed",
+                "1.4.0-torn",
+                "1.4.0-pieces",
                 "0.3.0-compacted",
                 "0.4.0-compacted",
                 "0.5.0-compacted",
@@ -127,7 +133,8 @@ final class StoredDirectoriesTest {
                 "1.0.0-compacted",
                 "1.1.0-compacted",
                 "1.2.0-compacted",
-                "1.3.0-compacted"
+                "1.3.0-compacted",
+                "1.4.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);

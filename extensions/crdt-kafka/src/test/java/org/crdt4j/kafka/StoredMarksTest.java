@@ -68,7 +68,7 @@ final class StoredMarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0"})
+    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0"})
     void reader_continuesTheCount_andKeepsTheStartOfItsGroup(String release, @TempDir Path directory) throws Exception {
         useTopicOf(release);
         Path export = Files.write(directory.resolve("export"), resource(release + "-counter.bin"));
@@ -91,7 +91,7 @@ final class StoredMarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0"})
+    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0"})
     void counter_knowsItsTopic_andTellsAnotherFromIt(String release, @TempDir Path directory) throws Exception {
         useTopicOf(release);
         Path export = Files.write(directory.resolve("export"), resource(release + "-counter.bin"));
