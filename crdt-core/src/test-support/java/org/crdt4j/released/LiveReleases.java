@@ -14,9 +14,10 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
- * Gives a parameterized test each of the {@linkplain ReleasedVersion#live releases whose jars run in this build}. A test that opens
- * recorded data takes {@code @EnumSource} instead, since the gate checks the data of all releases. A plain build leaves these tests out, and
- * {@code .ci/long released} finds them by the tag "live".
+ * Gives each of the {@linkplain ReleasedVersion#live releases whose jars run in this build} to a test in which these jars write stored data.
+ * A test of processes that run side by side takes {@link ReleasedVersion#last} instead. A test that opens recorded data takes {@code
+ * EnumSource}, since the gate checks the data of all releases. A plain build leaves these tests out, and {@code .ci/long} finds them by the
+ * tag "live".
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -125,12 +125,8 @@ public final class MixedCluster {
         assertLikeTheOldWriter(writers.subList(1, writers.size()), where);
         assertLikeTheOldWriter(twins, where);
         assertTwins(twins, where);
-        if (release.isAtLeast(ReleasedVersion.V0_2_0)) {
-            assertEquals(
-                    0, writers.get(0).receive(writers.get(1).audit()).size(), "replies to today's audit, " + where);
-            assertEquals(
-                    0, writers.get(1).receive(writers.get(0).audit()).size(), "replies to the old audit, " + where);
-        }
+        assertEquals(0, writers.get(0).receive(writers.get(1).audit()).size(), "replies to today's audit, " + where);
+        assertEquals(0, writers.get(1).receive(writers.get(0).audit()).size(), "replies to the old audit, " + where);
     }
 
     /** Each version reads the whole state as each version sends it. */

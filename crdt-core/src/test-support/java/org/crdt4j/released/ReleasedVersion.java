@@ -19,11 +19,11 @@ import java.util.stream.Stream;
  * upgrade: they may call only what was released, and are talked to through an interface that has types of the JDK alone.
  *
  * <pre>{@code
- * AnyReplica old = ReleasedVersion.V0_2_0.start(AnyReplica.class, ReplicaProgram.class);
+ * AnyReplica old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
  * AnyReplica today = new ReplicaProgram();
  * }</pre>
  *
- * <p>The checkout has only the jars of the newest release. A test that names another one, as above, needs {@code @Tag("older")}.
+ * <p>The checkout has only the jars of the last release. A test that opens the data of a named one needs {@code @Tag("older")}.
  */
 public enum ReleasedVersion {
     V0_1_0,
@@ -45,9 +45,14 @@ public enum ReleasedVersion {
     /* Loading the library takes longer than most tests, so programs with the same interface share its classes. */
     private static final Map<List<?>, Loader> LOADERS = new ConcurrentHashMap<>();
 
+    /** {@return the last release, whose jars are in the checkout, and whose processes have to work beside today's} */
+    public static ReleasedVersion last() {
+        return values()[values().length - 1];
+    }
+
     /**
-     * Returns the releases whose jars run beside today's classes, the oldest first. With {@code -Dcrdt4j.releases=newest}, which is the
-     * default of the build, that is only the newest, whose jars are in the checkout.
+     * Returns the releases whose jars write stored data in this build, the oldest first. With {@code -Dcrdt4j.releases=newest}, which is the
+     * default of the build, that is only the last one.
      *
      * @param since the first release that has what the test needs
      */
@@ -56,7 +61,7 @@ public enum ReleasedVersion {
         String selected = System.getProperty("crdt4j.releases", "newest");
         return switch (selected) {
             case "all" -> all;
-            case "newest" -> List.of(all.get(all.size() - 1));
+            case "newest" -> List.of(last());
             default -> throw new IllegalArgumentException("crdt4j.releases is all or newest, but not " + selected);
         };
     }

@@ -3,19 +3,15 @@ package org.crdt4j.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
 
-/**
- * A release before 0.3.0 takes a provisional retirement for a final one. It refuses the pushes of a member that returns, and gets its changes
- * in answers.
- */
+/** The last release takes the changes of a member that returns after a provisional retirement. */
 @Tag("slow")
 final class AbsenceBesideAReleaseTest {
 
@@ -30,10 +26,9 @@ final class AbsenceBesideAReleaseTest {
         today.receive(old.digest()).replies().forEachRemaining(next -> send(next, today, old));
     }
 
-    @ParameterizedTest
-    @LiveReleases
-    void oldReplica_hasTheSameVersions_andGetsTheChangesOfAMemberThatReturns(ReleasedVersion release) {
-        AnyReplica old = release.start(AnyReplica.class, ReplicaProgram.class);
+    @Test
+    void oldReplica_hasTheSameVersions_andGetsTheChangesOfAMemberThatReturns() {
+        AnyReplica old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
         old.open(1);
         old.increment("sold", 1);
         Replica keeper = Replica.builder("keeper").id(ReplicaId.of(2)).open();
@@ -50,11 +45,7 @@ final class AbsenceBesideAReleaseTest {
         talk(pod, old); // it learns of its retirement through the release
         pod.counter("sold").increment(100);
         pod.counter("sold").increment(1_000);
-        if (release.isAtLeast(ReleasedVersion.V0_3_0)) {
-            old.receive(pushes.get(0));
-        } else {
-            assertThrows(RuntimeException.class, () -> old.receive(pushes.get(0)));
-        }
+        old.receive(pushes.get(0));
         talk(pod, old);
         talk(keeper, old);
         assertEquals("1111", old.counter("sold"));

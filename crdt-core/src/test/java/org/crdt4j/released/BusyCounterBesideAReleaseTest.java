@@ -5,21 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
-/** A counter keeps fewer operations than earlier releases do, so their replicas get its sums where they would send operations. */
+/** A replica that has missed more operations than a counter keeps gets its sums, also from or at the last release. */
 final class BusyCounterBesideAReleaseTest {
 
     private static final long SEED = Long.getLong("crdt4j.seed", 1);
 
-    /* A replica repeats up to 512 events as they were made. Beyond that it asks the counter, which keeps 32 operations, or 4,096 in 0.9.0. */
+    /* A replica repeats up to 512 events as they were made. Beyond that it asks the counter, which keeps 32 operations. */
     private static final int[] MISSED = {1, 32, 33, 200, 4_200};
 
-    @ParameterizedTest
-    @LiveReleases
-    void counters_converge_afterMoreMissedOperationsThanAreKept(ReleasedVersion release) {
+    @Test
+    @Tag("slow")
+    void counters_converge_afterMoreMissedOperationsThanAreKept() {
         Random random = new Random(SEED);
-        AnyReplica old = release.start(AnyReplica.class, ReplicaProgram.class);
+        AnyReplica old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
         List<AnyReplica> all = List.of(new ReplicaProgram(), old, new ReplicaProgram());
         all.forEach(replica -> replica.open(all.indexOf(replica) + 1));
         long expected = 0;

@@ -10,18 +10,11 @@ import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 
 /** A replica of a released version understands replayed pushes, and the receipts of a scan. */
-@ParameterizedClass
-@LiveReleases
 @Tag("slow")
 final class CatchUpOfAReleaseTest {
     private static final int ORDERS = 150;
-
-    @Parameter
-    private ReleasedVersion release;
 
     private final Replica today =
             EveryType.replica("today").retention(Duration.ZERO).open();
@@ -29,7 +22,7 @@ final class CatchUpOfAReleaseTest {
 
     @BeforeEach
     void orderAfterAnObjectWasDropped() {
-        old = release.start(AnyReplica.class, ReplicaProgram.class);
+        old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
         old.open(1);
         today.set("banner").add("sale");
         today.set("banner").delete();

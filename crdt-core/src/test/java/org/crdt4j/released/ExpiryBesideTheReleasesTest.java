@@ -13,7 +13,7 @@ import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Expiry and reclaims are ordinary changes to the released versions, which apply them and pass them on. */
+/** Expiry and reclaims are ordinary changes to the last release, which applies them and passes them on. */
 @Tag("slow")
 final class ExpiryBesideTheReleasesTest {
 
@@ -29,8 +29,8 @@ final class ExpiryBesideTheReleasesTest {
         return replica;
     }
 
-    private static AnyReplica old(ReleasedVersion version) {
-        AnyReplica old = version.start(AnyReplica.class, ReplicaProgram.class);
+    private static AnyReplica old() {
+        AnyReplica old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
         old.open(1);
         old.changeEveryType("eu");
         return old;
@@ -38,37 +38,33 @@ final class ExpiryBesideTheReleasesTest {
 
     @Test
     void whatHasExpired_isRemovedAtAnOldReplica() {
-        for (ReleasedVersion version : ReleasedVersion.live(ReleasedVersion.V0_1_0)) {
-            AnyReplica old = old(version);
-            old.add("cart/ann", "tea");
-            String empty = old.set("cart/nobody");
-            assertNotEquals("{}", old.valuesOfEveryType().get("expiring"));
-            Replica today = today(2, old);
-            today.expire();
-            nanos += Duration.ofDays(301).toNanos();
-            today.expire();
-            today.deltasSince(VersionVector.empty()).forEach(old::receive);
-            assertEquals(empty, old.set("cart/ann"));
-            assertEquals("{}", old.valuesOfEveryType().get("expiring"));
-        }
+        AnyReplica old = old();
+        old.add("cart/ann", "tea");
+        String empty = old.set("cart/nobody");
+        assertNotEquals("{}", old.valuesOfEveryType().get("expiring"));
+        Replica today = today(2, old);
+        today.expire();
+        nanos += Duration.ofDays(301).toNanos();
+        today.expire();
+        today.deltasSince(VersionVector.empty()).forEach(old::receive);
+        assertEquals(empty, old.set("cart/ann"));
+        assertEquals("{}", old.valuesOfEveryType().get("expiring"));
     }
 
     @Test
     void concurrentReclaims_passThroughAnOldReplica() {
-        for (ReleasedVersion version : ReleasedVersion.live(ReleasedVersion.V0_1_0)) {
-            AnyReplica old = old(version);
-            Replica eu = today(2, old);
-            Replica us = today(3, old);
-            ReplicaId gone = eu.boundedCounter("bounded").richest().orElseThrow();
-            assertEquals(Map.of("bounded", BigInteger.valueOf(6)), eu.reclaimRights(gone));
-            us.reclaimRights(gone);
-            eu.boundedCounter("bounded").decrement(2);
-            eu.deltasSince(VersionVector.empty()).forEach(old::receive);
-            us.deltasSince(VersionVector.empty()).forEach(old::receive);
-            assertEquals("4", old.valuesOfEveryType().get("bounded"));
-            assertEquals(
-                    Map.of(eu.id(), BigInteger.valueOf(4), us.id(), BigInteger.ZERO, gone, BigInteger.ZERO),
-                    today(4, old).boundedCounter("bounded").rights());
-        }
+        AnyReplica old = old();
+        Replica eu = today(2, old);
+        Replica us = today(3, old);
+        ReplicaId gone = eu.boundedCounter("bounded").richest().orElseThrow();
+        assertEquals(Map.of("bounded", BigInteger.valueOf(6)), eu.reclaimRights(gone));
+        us.reclaimRights(gone);
+        eu.boundedCounter("bounded").decrement(2);
+        eu.deltasSince(VersionVector.empty()).forEach(old::receive);
+        us.deltasSince(VersionVector.empty()).forEach(old::receive);
+        assertEquals("4", old.valuesOfEveryType().get("bounded"));
+        assertEquals(
+                Map.of(eu.id(), BigInteger.valueOf(4), us.id(), BigInteger.ZERO, gone, BigInteger.ZERO),
+                today(4, old).boundedCounter("bounded").rights());
     }
 }

@@ -3,35 +3,32 @@ package org.crdt4j.released;
 
 import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
 
-/** Values, list order, digests, encoded states and the reports to listeners are the same in today's version and in each release. */
+/** Values, list order, digests, encoded states and the reports to listeners are the same in today's version and in the last release. */
 @Tag("slow")
 final class MixedClusterTest {
 
-    @ParameterizedTest
-    @LiveReleases
-    void collections_agree(ReleasedVersion release) {
+    @Test
+    void collections_agree() {
         for (int seed = 0; seed < Scale.of(1); seed++) {
-            new MixedCluster(release, CollectionWorkload.class, seed).changeAtRandom(4);
+            new MixedCluster(ReleasedVersion.last(), CollectionWorkload.class, seed).changeAtRandom(4);
         }
     }
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V0_2_0)
-    void textsAndLists_agree(ReleasedVersion release) {
+    @Test
+    void textsAndLists_agree() {
         for (int seed = 0; seed < Scale.of(1); seed++) {
-            new MixedCluster(release, SequenceWorkload.class, seed)
+            new MixedCluster(ReleasedVersion.last(), SequenceWorkload.class, seed)
                     .withUncompactedTwins()
                     .changeAtRandom(4);
         }
     }
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V0_2_0)
-    void movableListFilledInTurns_hasOneOrder(ReleasedVersion release) {
+    @Test
+    void movableListFilledInTurns_hasOneOrder() {
         for (int seed = 0; seed < Scale.of(1); seed++) {
-            new MixedCluster(release, SequenceWorkload.class, seed)
+            new MixedCluster(ReleasedVersion.last(), SequenceWorkload.class, seed)
                     .changeInTurns(SequenceWorkload.IN_TURNS, Subject.SIZE);
         }
     }

@@ -9,23 +9,16 @@ import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 
 /** Nodes of a cluster are upgraded one by one, so replicas of a released version and of today's exchange messages. */
-@ParameterizedClass
-@LiveReleases
 @Tag("slow")
 final class OldAndNewReplicasTest {
-    @Parameter
-    private ReleasedVersion release;
-
     private AnyReplica old;
     private AnyReplica today;
 
     @BeforeEach
     void open() {
-        old = release.start(AnyReplica.class, ReplicaProgram.class);
+        old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
         today = new ReplicaProgram();
         old.open(1);
         today.open(2);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A concurrent change keeps an object, whichever of the replicas are of an earlier release. */
+/** A concurrent change keeps an object, whichever of the replicas are of the last release. */
 @Tag("slow")
 final class RescueBesideTheReleasesTest {
 
@@ -22,7 +22,18 @@ final class RescueBesideTheReleasesTest {
     private static final long LATER = START + Duration.ofDays(2).toMillis();
 
     private static AnyShop open(boolean isOld, int number, long millis, List<byte[]> stored) {
-        AnyShop shop = isOld ? ReleasedVersion.V0_3_0.start(AnyShop.class, ShopProgram.class) : new ShopProgram();
+        return open(
+                isOld ? ReleasedVersion.last().start(AnyShop.class, ShopProgram.class) : new ShopProgram(),
+                number,
+                millis,
+                stored);
+    }
+
+    private static AnyShop openOn030(int number) {
+        return open(ReleasedVersion.V0_3_0.start(AnyShop.class, ShopProgram.class), number, START, List.of());
+    }
+
+    private static AnyShop open(AnyShop shop, int number, long millis, List<byte[]> stored) {
         shop.open(number, millis, stored);
         return shop;
     }
@@ -49,10 +60,15 @@ final class RescueBesideTheReleasesTest {
         ann.expireAt(LATER);
     }
 
-    /** Two writers of version 0.3.0 that act at once are left out: they double the text, and no other replica can know that. */
     @ParameterizedTest
-    @CsvSource({"true,false,false", "false,true,false", "false,false,true", "true,true,false", "true,false,true"})
-    @Tag("older")
+    @CsvSource({
+        "true,false,false",
+        "false,true,false",
+        "false,false,true",
+        "true,true,false",
+        "true,false,true",
+        "false,true,true"
+    })
     void twoWriters_keepTheContentOnce(boolean isAnnOld, boolean isBobOld, boolean isCydOld) {
         for (boolean actAtOnce : List.of(true, false)) {
             AnyShop ann = open(isAnnOld, 1, START, List.of());
@@ -65,19 +81,17 @@ final class RescueBesideTheReleasesTest {
         }
     }
 
-    /** Once a replica has dropped an object of a peer, its notes refer to a version, which no release up to 0.8.0 knows. */
+    /** Once a replica has dropped an object of a peer, its notes refer to a version. */
     @Test
     void noteThatRefersToAVersion_isUnderstoodByAnOldWriter() {
-        for (ReleasedVersion version : ReleasedVersion.live(ReleasedVersion.V0_3_0)) {
-            AnyShop ann = open(false, 1, START, storageThatHasDroppedAnObject());
-            AnyShop bob = version.start(AnyShop.class, ShopProgram.class);
-            bob.open(2, START, List.of());
-            AnyShop cyd = open(false, 3, START, List.of());
-            race(ann, bob, cyd);
-            send(ann, bob);
-            assertEquals("[eggs, milk] 101", bob.cart(), version.toString());
-            assertEndsWithEverythingOnce(ann, bob, cyd);
-        }
+        AnyShop ann = open(false, 1, START, storageThatHasDroppedAnObject());
+        AnyShop bob = ReleasedVersion.last().start(AnyShop.class, ShopProgram.class);
+        bob.open(2, START, List.of());
+        AnyShop cyd = open(false, 3, START, List.of());
+        race(ann, bob, cyd);
+        send(ann, bob);
+        assertEquals("[eggs, milk] 101", bob.cart());
+        assertEndsWithEverythingOnce(ann, bob, cyd);
     }
 
     private static List<byte[]> storageThatHasDroppedAnObject() {
@@ -105,9 +119,9 @@ final class RescueBesideTheReleasesTest {
     @Test
     @Tag("older")
     void storagesFromTheMiddleOfAnExpiry_open() {
-        AnyShop ann = open(true, 1, START, List.of());
-        AnyShop bob = open(true, 2, START, List.of());
-        AnyShop cyd = open(true, 3, START, List.of());
+        AnyShop ann = openOn030(1);
+        AnyShop bob = openOn030(2);
+        AnyShop cyd = openOn030(3);
         race(ann, bob, cyd);
         send(ann, bob);
         assertEndsWithEverythingOnce(

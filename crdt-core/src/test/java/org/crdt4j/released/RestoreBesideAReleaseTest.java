@@ -10,17 +10,17 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
 
-/** A released replica ignores the stamps of a replica with a storage, and passes on its rows without them. */
+/** Restarts and restores of a replica with a storage lose nothing beside the last release. */
 @Tag("slow")
 final class RestoreBesideAReleaseTest {
     private static final ReplicaId EU = ReplicaId.of(7);
 
     private final InMemoryStorage disk = new InMemoryStorage();
 
-    private static AnyReplica start(ReleasedVersion version) {
-        AnyReplica old = version.start(AnyReplica.class, ReplicaProgram.class);
+    private static AnyReplica start() {
+        AnyReplica old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
         old.open(1);
         return old;
     }
@@ -41,10 +41,9 @@ final class RestoreBesideAReleaseTest {
         return replies;
     }
 
-    @ParameterizedTest
-    @LiveReleases
-    void ordinaryRestarts_areNoForkForAnyReplica(ReleasedVersion version) {
-        AnyReplica old = start(version);
+    @Test
+    void ordinaryRestarts_areNoForkForAnyReplica() {
+        AnyReplica old = start();
         Replica behindOld = Replica.builder("us").open();
         for (int start = 1; start <= 6; start++) {
             try (Replica eu = open(disk)) {
@@ -70,10 +69,9 @@ final class RestoreBesideAReleaseTest {
         }
     }
 
-    @ParameterizedTest
-    @LiveReleases
-    void unsentWritesOfARestoredReplica_moveWhenAReleasedPeerKnowsTheirNumbers(ReleasedVersion version) {
-        AnyReplica old = start(version);
+    @Test
+    void unsentWritesOfARestoredReplica_moveWhenAReleasedPeerKnowsTheirNumbers() {
+        AnyReplica old = start();
         InMemoryStorage backup = new InMemoryStorage();
         try (Replica eu = open(disk)) {
             eu.counter("sold").increment();

@@ -10,9 +10,9 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
 
-/** 0.1.0 and 0.2.0 keep one type under a name and refuse the other. That must not hold up, or take anything from, today's replicas. */
+/** Two types under one name hold up no replica and lose nothing, beside the last release. */
 @Tag("slow")
 final class TypeConflictBesideAReleaseTest {
 
@@ -21,8 +21,8 @@ final class TypeConflictBesideAReleaseTest {
             .retention(Duration.ZERO)
             .open();
 
-    private static AnyReplica start(ReleasedVersion version, int number) {
-        AnyReplica old = version.start(AnyReplica.class, ReplicaProgram.class);
+    private static AnyReplica start(int number) {
+        AnyReplica old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
         old.open(number);
         return old;
     }
@@ -35,20 +35,13 @@ final class TypeConflictBesideAReleaseTest {
     }
 
     private void send(AnyReplica old, byte[] message) {
-        List<byte[]> replies = new ArrayList<>();
-        try {
-            replies.addAll(old.receive(message));
-        } catch (RuntimeException refusal) { // a node keeps its connection at this one
-            assertEquals("IncompatibleTypeException", refusal.getClass().getSimpleName());
-        }
-        replies.forEach(reply -> today.receive(reply).replies().forEachRemaining(next -> send(old, next)));
+        old.receive(message).forEach(reply -> today.receive(reply).replies().forEachRemaining(next -> send(old, next)));
     }
 
-    @ParameterizedTest
-    @LiveReleases
-    void todaysReplicaGetsBoth_andTheOldOnesGoOnWithTheirOwn(ReleasedVersion version) {
-        AnyReplica ofSet = start(version, 1);
-        AnyReplica ofCounter = start(version, 2);
+    @Test
+    void todaysReplicaGetsBoth_andTheOldOnesGoOnWithTheirOwn() {
+        AnyReplica ofSet = start(1);
+        AnyReplica ofCounter = start(2);
         ofSet.add("cart", "milk");
         ofCounter.increment("cart", 3);
         talk(ofSet);
@@ -67,10 +60,9 @@ final class TypeConflictBesideAReleaseTest {
         assertEquals("7", ofSet.counter("other"));
     }
 
-    @ParameterizedTest
-    @LiveReleases
-    void oldReplicaCatchesUp_onceTheOtherTypeIsDeletedAndDropped(ReleasedVersion version) {
-        AnyReplica old = start(version, 1);
+    @Test
+    void oldReplicaCatchesUp_onceTheOtherTypeIsDeletedAndDropped() {
+        AnyReplica old = start(1);
         old.add("cart", "milk");
         today.<String, String>map("cart").put("tea", "1");
         today.compact(List.of(today.version()));
@@ -84,10 +76,9 @@ final class TypeConflictBesideAReleaseTest {
         assertEquals(today.version().toText(), old.version());
     }
 
-    @ParameterizedTest
-    @LiveReleases
-    void oldReplicaThatTakesALatePushForADuplicate_removesNothingHere(ReleasedVersion version) {
-        AnyReplica old = start(version, 1);
+    @Test
+    void oldReplicaThatTakesALatePushForADuplicate_removesNothingHere() {
+        AnyReplica old = start(1);
         List<byte[]> pushes = new ArrayList<>();
         today.onPush(pushes::add);
         old.add("cart", "milk");

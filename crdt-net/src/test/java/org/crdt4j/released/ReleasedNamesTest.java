@@ -15,16 +15,14 @@ import jdk.jfr.EventType;
 import org.crdt4j.net.metrics.CrdtMetrics;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
-/** Dashboards and alerts refer to meters and flight recorder events by name, so released names must not change. New ones may be added. */
+/** Dashboards and alerts refer to meters and flight recorder events by name, so the names of the last release must not change. New ones may be added. */
 final class ReleasedNamesTest {
 
-    @ParameterizedTest
-    @EnumSource
-    void releasedNames_areStillThere(ReleasedVersion release) throws Exception {
-        Set<String> gone = new TreeSet<>(released(release));
+    @Test
+    void releasedNames_areStillThere() throws Exception {
+        Set<String> gone = new TreeSet<>(released(ReleasedVersion.last()));
         gone.removeAll(today());
         assertEquals(Set.of(), gone, "released names of meters and events that are gone");
     }

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/** A gossip node of any version since 0.8.0 with the four classes for late events, behind an interface that has only types of the JDK. */
+/** A gossip node of any version with the four classes for late events, behind an interface that has only types of the JDK. */
 public interface AnyEventNode {
 
     void start(Path directory, String name, InstantSource clock, List<String> seeds);
@@ -14,7 +14,7 @@ public interface AnyEventNode {
     String address();
 
     /**
-     * Records an event by a call that 0.8.0 has.
+     * Records an event.
      *
      * @param call the name of the method, or {@code erase} for the deletion of a post
      * @param detail the service, the parent or the article
@@ -25,8 +25,6 @@ public interface AnyEventNode {
     List<String> upkeep(Instant completeAsOf);
 
     Instant completeAsOf(List<String> names);
-
-    long available(String article);
 
     /** Returns the positions, the posts, the units of an article, and the cases and orders with some IDs. */
     List<String> shown(String article, List<String> ids);

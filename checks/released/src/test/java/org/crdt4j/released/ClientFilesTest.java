@@ -8,11 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Today's client opens the file that the jars of a release have written, and uploads its changes to a server of either version. */
@@ -20,10 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "{0}, server of today: {1}")
 @MethodSource("releasesAndServers")
 final class ClientFilesTest extends ServerWithClients {
-
-    static Stream<Arguments> releasesAndServers() {
-        return withEachServer(ReleasedVersion.live(ReleasedVersion.V0_3_0));
-    }
 
     /** The file has what the released server has confirmed, also changes of others, and unsent changes in two spaces. */
     @Test

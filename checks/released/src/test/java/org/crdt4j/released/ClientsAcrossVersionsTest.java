@@ -10,10 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.server.SocketServer;
 import org.crdt4j.spaces.SpaceEndpoint;
@@ -24,7 +23,6 @@ import org.crdt4j.spaces.sync.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Clients of a release and of today's version work together over real sockets, at a server of either version. */
@@ -32,10 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "{0}, server of today: {1}")
 @MethodSource("releasesAndServers")
 final class ClientsAcrossVersionsTest extends ServerWithClients {
-
-    static Stream<Arguments> releasesAndServers() {
-        return withEachServer(ReleasedVersion.live(ReleasedVersion.V0_3_0));
-    }
 
     @Test
     void oldClient_keepsWhatARuleRefuses_andGetsTheReason() {
@@ -72,15 +66,7 @@ final class ClientsAcrossVersionsTest extends ServerWithClients {
     }
 
     @Test
-    void initialContent_waitsForAServerOfToday_andIsChangedByAnOldClient() {
-        if (!isServerUpgraded && !release.isAtLeast(ReleasedVersion.V0_4_0)) {
-            try (Spaces bob = initialised("bob")) {
-                CompletionException refusal = assertThrows(
-                        CompletionException.class, bob.space(LIST).sync().synced()::join);
-                assertTrue(String.valueOf(refusal.getMessage()).contains("0.4.0 or later"), refusal::toString);
-            }
-            startServer(true);
-        }
+    void initialContent_isChangedByAnOldClient() {
         try (Spaces bob = initialised("bob")) {
             Waiting.forResult(bob.space(LIST).sync().synced());
         }
@@ -105,7 +91,7 @@ final class ClientsAcrossVersionsTest extends ServerWithClients {
         return spaces;
     }
 
-    /** What one server version has confirmed to a client, the other one accepts. */
+    /** What one server version has confirmed to a client, the other one accepts. A server goes back only to the last release. */
     @Test
     void offlineChangesOfBothVersions_mergeAfterTheServerHasChangedItsVersion() {
         try (AnySpaces ann = oldClient("ann", server.port());
@@ -127,7 +113,7 @@ final class ClientsAcrossVersionsTest extends ServerWithClients {
         }
         server.change(LIST, 4, 20);
         server.writeUntilSnapshot(LIST);
-        startServer(!isServerUpgraded);
+        startServer(!isServerUpgraded || release != ReleasedVersion.last());
 
         List<AnySpaces> clients = List.of(oldClient("ann", server.port()), todaysClient("bob", server.port()));
         clients.forEach(client -> client.sync(LIST));
@@ -137,6 +123,27 @@ final class ClientsAcrossVersionsTest extends ServerWithClients {
             assertValues(server.values(LIST), client.values(LIST));
             assertEquals(List.of(), client.losses());
         }
+    }
+
+    @Test
+    void unsentWorkOfAnOldApp_isTakenAfterTheUpgradeOfItsServer() {
+        startServer(false);
+        server.fill(LIST);
+        try (AnySpaces online = oldClient("ann", server.port())) {
+            online.sync(LIST);
+            online.change(LIST, 1, 20);
+            online.sync(LIST);
+        }
+        Map<String, String> written;
+        try (AnySpaces offline = oldClient("ann", OFFLINE)) {
+            offline.change(LIST, 2, 40);
+            written = offline.values(LIST);
+        }
+        startServer(true);
+        AnySpaces ann = oldClient("ann", server.port());
+        ann.sync(LIST);
+        assertValues(written, server.values(LIST));
+        assertEquals(List.of(), ann.losses());
     }
 
     @Test

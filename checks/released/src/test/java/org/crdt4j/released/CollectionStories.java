@@ -17,7 +17,7 @@ import org.crdt4j.net.storage.Durability;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.replica.Replica;
 
-/** Programs for 0.1.0, with maps, sets and counters. */
+/** Programs with maps, sets and counters. The one with a stored map runs on all releases. */
 public final class CollectionStories implements Stories {
     private static final int BUSES = 20;
     private static final Duration A_WHILE = Duration.ofMinutes(15);

@@ -17,13 +17,13 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server of 1.2.0, which knows no record of deleted documents, deletes and writes beside one of today's version. */
-@Tag("older")
+/** A server of the last release deletes and writes beside one of today's version. */
+@Tag("slow")
 @ParameterizedClass
 @ValueSource(booleans = {true, false})
 final class DeletedDocumentsAcrossVersionsTest {
 
-    private final AnyEditors old = ReleasedVersion.V1_2_0.start(AnyEditors.class, EditorsProgram.class);
+    private final AnyEditors old = ReleasedVersion.last().start(AnyEditors.class, EditorsProgram.class);
     private final AnyEditors today = new EditorsProgram();
     private final YDocument first = written(1, "first");
     private final YDocument second = written(2, "second");
@@ -52,13 +52,14 @@ final class DeletedDocumentsAcrossVersionsTest {
     }
 
     @Test
-    void recordOfToday_coversWhatTheOldServerWrote_andDoesNotDisturbIt() {
+    void recordOfToday_coversWhatTheOldServerWrote_andHoldsThereToo() {
         old.apply(first.encode());
         assertBothHave("first");
         today.delete();
         assertBothHave("");
 
         assertFalse(admits(old, first, true));
+        assertFalse(admits(old, first, false));
         assertFalse(admits(today, first, true));
         assertFalse(admits(today, first, false));
         assertTrue(admits(today, second, true));
@@ -67,7 +68,7 @@ final class DeletedDocumentsAcrossVersionsTest {
     }
 
     @Test
-    void deletionByTheOldServer_isJudgedAsBefore_andKeepsTheEarlierRecord() {
+    void deletionByTheOldServer_holdsAtToday_andKeepsTheEarlierRecord() {
         today.apply(first.encode());
         today.delete();
         assertBothHave("");
@@ -77,21 +78,10 @@ final class DeletedDocumentsAcrossVersionsTest {
         assertBothHave("");
 
         assertFalse(admits(today, second, true));
+        assertFalse(admits(today, second, false));
         assertFalse(admits(today, first, false));
         assertTrue(admits(today, written(3, "third"), false));
         assertBothHave("third");
-    }
-
-    @Test
-    void oldCopyThatTheOldServerHasLetBackIn_isAdmittedByBoth() {
-        today.apply(first.encode());
-        today.delete();
-        assertBothHave("");
-
-        assertTrue(admits(old, first, false));
-        assertBothHave("first");
-
-        assertTrue(admits(today, first, true));
     }
 
     private void assertBothHave(String text) {

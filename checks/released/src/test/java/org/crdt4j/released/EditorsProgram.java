@@ -10,7 +10,7 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Uses only the API of release 1.2.0. */
+/** Uses only the API of the last release. */
 public final class EditorsProgram implements AnyEditors {
 
     private Spaces spaces;

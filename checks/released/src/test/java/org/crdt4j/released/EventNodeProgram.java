@@ -19,7 +19,7 @@ import org.crdt4j.net.storage.Durability;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.replica.Replica;
 
-/** Uses only the API of 0.8.0, so it runs with the classes of that release and of later ones. */
+/** Runs with the classes of the last release, and with today's. */
 public final class EventNodeProgram implements AnyEventNode {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Lateness LATENESS = Lateness.of(Duration.ofHours(3));
@@ -55,11 +55,11 @@ public final class EventNodeProgram implements AnyEventNode {
         return Feed.of(replica, "feed", LATENESS, KEEP);
     }
 
-    Cases<Integer> payments() {
+    private Cases<Integer> payments() {
         return Cases.of(replica, "payments", LATENESS, KEEP);
     }
 
-    Stock stock() {
+    private Stock stock() {
         return Stock.of(replica, "stock", LATENESS, KEEP);
     }
 
@@ -97,8 +97,7 @@ public final class EventNodeProgram implements AnyEventNode {
         return node.completeAsOf(names, PATIENCE);
     }
 
-    @Override
-    public long available(String article) {
+    private long available(String article) {
         return stock().available(article);
     }
 

@@ -48,8 +48,7 @@ final class FencesAcrossVersionsTest extends DatabaseOfServers {
     private CompletableFuture<Void> upload;
 
     static Stream<Arguments> releases() {
-        return ReleasedVersion.live(ReleasedVersion.V1_1_0).stream()
-                .map(release -> Arguments.of(release, Database.POSTGRESQL));
+        return Stream.of(Arguments.of(ReleasedVersion.last(), Database.POSTGRESQL));
     }
 
     @AfterEach

@@ -3,17 +3,18 @@ package org.crdt4j.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Forms with another line break are applied beside a peer of an earlier release. */
 final class FormsAcrossVersionsTest {
 
     private static final String SHOWN = "tea\njam\noil\n";
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V1_0_0)
-    void secondForm_followsTheConversionOfAnOldPeer(ReleasedVersion release) {
-        try (AnyForms old = release.start(AnyForms.class, FormsProgram.class);
+    @Test
+    @Tag("slow")
+    void secondForm_followsTheConversionOfAnOldPeer() {
+        try (AnyForms old = ReleasedVersion.last().start(AnyForms.class, FormsProgram.class);
                 AnyForms today = new FormsProgram()) {
             old.edit("", SHOWN);
             old.edit(SHOWN, "tea 2 kg\r\njam\r\noil\r\n");
@@ -25,10 +26,10 @@ final class FormsAcrossVersionsTest {
         }
     }
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V1_0_0)
-    void conversion_keepsTheConcurrentEditOfAnOldPeer(ReleasedVersion release) {
-        try (AnyForms old = release.start(AnyForms.class, FormsProgram.class);
+    @Test
+    @Tag("slow")
+    void conversion_keepsTheConcurrentEditOfAnOldPeer() {
+        try (AnyForms old = ReleasedVersion.last().start(AnyForms.class, FormsProgram.class);
                 AnyForms today = new FormsProgram()) {
             old.edit("", SHOWN);
             today.receive(old.messages());

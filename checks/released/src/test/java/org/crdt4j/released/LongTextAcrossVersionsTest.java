@@ -6,15 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
-/** Releases divide a long text into pieces of different sizes, and read those of each other. */
+/** The last release and today's version read the pieces into which the other divides a long text. */
 final class LongTextAcrossVersionsTest {
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V0_2_0)
-    void firstCopy_arrivesInBothDirections(ReleasedVersion release) {
-        AnyLongText old = release.start(AnyLongText.class, LongTextProgram.class);
+    @Test
+    @Tag("slow")
+    void firstCopy_arrivesInBothDirections() {
+        AnyLongText old = ReleasedVersion.last().start(AnyLongText.class, LongTextProgram.class);
         checkCopies(old, new LongTextProgram());
         checkCopies(new LongTextProgram(), old);
     }

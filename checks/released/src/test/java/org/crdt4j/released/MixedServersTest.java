@@ -16,14 +16,14 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A server of a release and one of today's version work on one database. */
+/** A server of the last release and one of today's version work on one database. */
 @Tag("slow")
 @ParameterizedClass
 @MethodSource("releasesAndDatabases")
 final class MixedServersTest extends DatabaseOfServers {
 
     static Stream<Arguments> releasesAndDatabases() {
-        return withEachDatabase(ReleasedVersion.live(ReleasedVersion.V0_3_0));
+        return withEachDatabase(List.of(ReleasedVersion.last()));
     }
 
     @Test

@@ -2,16 +2,17 @@
 package org.crdt4j.released;
 
 import org.crdt4j.house.Scale;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Nodes of today's version and of a release edit the same Yjs document. */
 final class MixedYjsTest {
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V0_2_0)
-    void documents_agree(ReleasedVersion release) {
+    @Test
+    @Tag("slow")
+    void documents_agree() {
         for (int seed = 0; seed < Scale.of(1); seed++) {
-            new MixedCluster(release, YjsWorkload.class, seed).changeAtRandom(4);
+            new MixedCluster(ReleasedVersion.last(), YjsWorkload.class, seed).changeAtRandom(4);
         }
     }
 }

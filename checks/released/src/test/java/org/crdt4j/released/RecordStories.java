@@ -18,7 +18,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.jspecify.annotations.Nullable;
 
-/** Programs for 0.3.0, with records in documents. */
+/** Programs with records in documents. */
 public final class RecordStories implements Stories {
 
     record Tag(int id, String text) {

@@ -27,7 +27,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.jspecify.annotations.Nullable;
 
-/** Edits records in documents with the API of 0.4.0. Each step writes values that contain its number. */
+/** Edits records in documents. Each step writes values that contain its number. */
 public final class RecordsHistoryProgram implements AnyRecords {
 
     enum Level {

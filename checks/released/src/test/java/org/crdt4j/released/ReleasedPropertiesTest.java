@@ -14,17 +14,18 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Applications set the properties of the Spring Boot starter by name, and Spring ignores a name that it does not know. */
 final class ReleasedPropertiesTest {
     private static final String METADATA = "META-INF/spring-configuration-metadata.json";
     private static final String STARTER = "crdt4j-spring-boot-starter";
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V0_2_0)
-    void releasedProperties_areStillThere(ReleasedVersion release) throws IOException {
-        try (ZipFile jar = new ZipFile(release.jar(STARTER).toFile())) {
+    @Test
+    @Tag("slow")
+    void releasedProperties_areStillThere() throws IOException {
+        try (ZipFile jar = new ZipFile(ReleasedVersion.last().jar(STARTER).toFile())) {
             Set<String> gone = names(jar.getInputStream(jar.getEntry(METADATA)));
             assertFalse(gone.isEmpty());
             for (URL today : Collections.list(getClass().getClassLoader().getResources(METADATA))) {

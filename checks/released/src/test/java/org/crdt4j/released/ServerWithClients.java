@@ -2,7 +2,6 @@
 package org.crdt4j.released;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,9 +26,11 @@ abstract class ServerWithClients {
 
     AnySpaces server;
 
-    static Stream<Arguments> withEachServer(List<ReleasedVersion> releases) {
-        return releases.stream()
-                .flatMap(release -> Stream.of(Arguments.of(release, false), Arguments.of(release, true)));
+    /** Today's server takes the work of the apps of all releases. Today's client needs a server of the last release, or a later one. */
+    static Stream<Arguments> releasesAndServers() {
+        return Stream.concat(
+                ReleasedVersion.live(ReleasedVersion.V0_3_0).stream().map(release -> Arguments.of(release, true)),
+                Stream.of(Arguments.of(ReleasedVersion.last(), false)));
     }
 
     @BeforeEach

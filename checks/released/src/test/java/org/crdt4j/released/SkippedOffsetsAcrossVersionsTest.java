@@ -11,16 +11,11 @@ import java.util.Map;
 import java.util.Random;
 import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-/** A node of a release without {@code skip} stores and passes on the counts of a topic with holes. */
+/** A node of the last release stores and passes on the counts of a topic with holes. */
 @Tag("slow")
 final class SkippedOffsetsAcrossVersionsTest {
-
-    static List<ReleasedVersion> releases() {
-        return ReleasedVersion.live(ReleasedVersion.V0_9_0);
-    }
 
     private static void send(byte[] message, AnyCounts one, AnyCounts other) {
         other.receive(message).forEach(reply -> send(reply, other, one));
@@ -31,12 +26,11 @@ final class SkippedOffsetsAcrossVersionsTest {
         send(other.digest(), other, one);
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void oldNode_hasTheSameCounts_andPassesThemOn(ReleasedVersion release) {
+    @Test
+    void oldNode_hasTheSameCounts_andPassesThemOn() {
         for (long seed : Scale.seeds(20)) {
             Random random = new Random(seed);
-            AnyCounts old = release.start(AnyCounts.class, CountsProgram.class);
+            AnyCounts old = ReleasedVersion.last().start(AnyCounts.class, CountsProgram.class);
             CountsProgram reader = new CountsProgram();
             long next = 4_000_000_000L;
             reader.sold().skip(CountsProgram.SALES, 0, next);

@@ -29,7 +29,7 @@ import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
 
-/** Programs for 0.3.0, with spaces, their history and their clients. */
+/** Programs with spaces, their history and their clients. */
 public final class SpaceStories implements Stories {
     private static final String NAME = "team/blue";
 

@@ -11,7 +11,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.sequence.Cursor;
 
-/** Programs for 0.2.0, with texts, lists and Yjs documents. */
+/** Programs with texts, lists and Yjs documents. */
 public final class TextStories implements Stories {
     private static final Duration A_WHILE = Duration.ofMinutes(15);
 

@@ -16,13 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.CapturedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 
 /** The warning of jars from different releases, on class paths as builds and IDEs make them. */
 final class MixedJarsTest {
@@ -78,10 +77,10 @@ final class MixedJarsTest {
         assertTrue(warning.matches(".*crdt-core=7.0, crdt-net=7.1.*crdt4j-bom"), warning);
     }
 
-    @ParameterizedTest
-    @LiveReleases
-    void jarsOfARelease_agree_untilOneIsReplaced(ReleasedVersion release) throws IOException {
-        List<Path> jars = new ArrayList<>(release.jars());
+    @Test
+    @Tag("slow")
+    void jarsOfARelease_agree_untilOneIsReplaced() throws IOException {
+        List<Path> jars = new ArrayList<>(ReleasedVersion.last().jars());
         assertEquals("", warningFor(jars.toArray(Path[]::new)));
         jars.add(0, jar(NET));
         String warning = warningFor(jars.toArray(Path[]::new));

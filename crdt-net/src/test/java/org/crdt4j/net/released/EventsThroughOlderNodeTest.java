@@ -12,16 +12,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.node.GossipNode;
-import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.systems.FourSystems;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 
-/** A released node needs no classes for late events, which 0.7.0 lacks. It stores their objects, and passes them between nodes that never meet. */
+/** A released node needs no classes for late events. It stores their objects, and passes them between nodes that never meet. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 final class EventsThroughOlderNodeTest {
@@ -31,10 +30,9 @@ final class EventsThroughOlderNodeTest {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V0_7_0)
-    void eventsMarksAndRemovals_arrive(ReleasedVersion release) throws InterruptedException {
-        AnyNode older = release.start(AnyNode.class, NodeProgram.class);
+    @Test
+    void eventsMarksAndRemovals_arrive() throws InterruptedException {
+        AnyNode older = ReleasedVersion.last().start(AnyNode.class, NodeProgram.class);
         try (Replica dublin = open("dublin");
                 Replica madrid = open("madrid")) {
             FourSystems inDublin = new FourSystems(dublin);

@@ -12,24 +12,22 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.node.NodeTimers;
-import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 
-/** A node of a released version reads no receipts, and counts through its digests. */
+/** A node of the last release counts for confirmed writes and reads. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 final class OlderPeerConfirmsTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    @ParameterizedTest
-    @LiveReleases
-    void writesReadsAndLeaving_waitForIt(ReleasedVersion release, @TempDir Path directory) throws Exception {
-        AnyNode older = release.start(AnyNode.class, NodeProgram.class);
+    @Test
+    void writesReadsAndLeaving_waitForIt(@TempDir Path directory) throws Exception {
+        AnyNode older = ReleasedVersion.last().start(AnyNode.class, NodeProgram.class);
         older.start(directory, "older", List.of());
         try (Replica replica = Replica.builder("newer").open();
                 GossipNode node = GossipNode.builder(replica)
@@ -56,11 +54,9 @@ final class OlderPeerConfirmsTest {
         }
     }
 
-    /* It has announced that it waits for data, and does not say when it has them. */
-    @ParameterizedTest
-    @LiveReleases
-    void readsCountIt_ifItHasJoinedLater(ReleasedVersion release, @TempDir Path directory) throws Exception {
-        AnyNode older = release.start(AnyNode.class, NodeProgram.class);
+    @Test
+    void readsCountIt_ifItHasJoinedLater(@TempDir Path directory) throws Exception {
+        AnyNode older = ReleasedVersion.last().start(AnyNode.class, NodeProgram.class);
         try (Replica replica = Replica.builder("newer").open();
                 GossipNode node = GossipNode.builder(replica).start()) {
             replica.<String>set("orders").add("first");

@@ -9,16 +9,15 @@ import java.util.List;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.node.NodeTimers;
 import org.crdt4j.net.reason.RejectReason;
-import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 
-/** A node dials its only seed again at intervals. A released node may take such a connection in place of its link, and so gets none. */
+/** A node dials its only seed again at intervals. That does not replace its link to a seed of the last release. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 final class OlderSeedTest {
@@ -27,10 +26,9 @@ final class OlderSeedTest {
     /** A node considers dialing its seed again at least once in 90 probes. */
     private static final int PROBES = 200;
 
-    @ParameterizedTest
-    @LiveReleases
-    void releasedSeed_keepsItsLink(ReleasedVersion release, @TempDir Path directory) {
-        AnyNode older = release.start(AnyNode.class, NodeProgram.class);
+    @Test
+    void releasedSeed_keepsItsLink(@TempDir Path directory) {
+        AnyNode older = ReleasedVersion.last().start(AnyNode.class, NodeProgram.class);
         older.start(directory, "older", List.of());
         try (Replica replica = Replica.builder("newer").open();
                 GossipNode node = GossipNode.builder(replica)

@@ -8,13 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 
 /** Upgrades a cluster of a released version to the current one, node by node, with the same directories and without interruption. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -33,11 +32,10 @@ final class RollingUpgradeTest {
         nodes.forEach(AnyNode::stop);
     }
 
-    @ParameterizedTest
-    @LiveReleases
-    void eachNodeIsReplaced_nothingIsLost(ReleasedVersion release) throws Exception {
+    @Test
+    void eachNodeIsReplaced_nothingIsLost() throws Exception {
         for (String name : NAMES) {
-            nodes.add(started(release.start(AnyNode.class, NodeProgram.class), name));
+            nodes.add(started(ReleasedVersion.last().start(AnyNode.class, NodeProgram.class), name));
         }
         sell("before", nodes);
         for (int replaced = 0; replaced < NAMES.size(); replaced++) {

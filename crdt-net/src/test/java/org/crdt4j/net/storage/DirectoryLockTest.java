@@ -15,14 +15,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.testing.Jvm;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 
 /** The lock leaves its file readable, and still excludes the releases that lock the whole file. */
 @Timeout(300)
@@ -55,27 +54,27 @@ final class DirectoryLockTest {
         }
     }
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V0_8_0)
-    void releasedProcess_excludesThisOne(ReleasedVersion release) throws Exception {
-        assertEquals("open", openWith(release));
+    @Test
+    @Tag("slow")
+    void releasedProcess_excludesThisOne() throws Exception {
+        assertEquals("open", openWith(ReleasedVersion.last()));
         var refusal = assertThrows(IllegalStateException.class, () -> DurableStorage.open(directory));
         assertTrue(refusal.getMessage().contains(LOCKED), refusal::getMessage);
         killProcesses();
         DurableStorage.open(directory).close();
     }
 
-    @ParameterizedTest
-    @LiveReleases(since = ReleasedVersion.V0_8_0)
-    void thisProcess_excludesAReleasedOne(ReleasedVersion release) throws IOException {
+    @Test
+    @Tag("slow")
+    void thisProcess_excludesAReleasedOne() throws IOException {
         DurableStorage storage = DurableStorage.open(directory);
         try {
-            String answer = openWith(release);
+            String answer = openWith(ReleasedVersion.last());
             assertTrue(answer.contains(LOCKED), answer);
         } finally {
             storage.close();
         }
-        assertEquals("open", openWith(release));
+        assertEquals("open", openWith(ReleasedVersion.last()));
     }
 
     private String openWith(ReleasedVersion release) throws IOException {

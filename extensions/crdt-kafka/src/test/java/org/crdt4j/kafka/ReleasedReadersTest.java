@@ -25,10 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Readers of 1.0.0 and of today's version count one topic in one group, through a rolling update, a failover of a broker, and a rollback. */
+/** Readers of the last release and of today's version count one topic in one group, through a rolling update, a failover of a broker, and a rollback. */
 @Isolated
 @Tag("thorough")
-@Tag("older")
 final class ReleasedReadersTest {
 
     private static final int PARTITIONS = 6;
@@ -67,7 +66,7 @@ final class ReleasedReadersTest {
     }
 
     private static AnyReader released() {
-        return ReleasedVersion.V1_0_0.start(AnyReader.class, ReaderProgram.class);
+        return ReleasedVersion.last().start(AnyReader.class, ReaderProgram.class);
     }
 
     private Producer<String, String> till() {

@@ -15,9 +15,10 @@ import org.crdt4j.kafka.released.InstanceProgram;
 import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** Instances of a release and of today's version share topics: each reads the changes and the states that the other has written. */
+/** Today's version reads the topics of each release, and shares them with instances of the last one. */
 @Tag("slow")
 final class ReleasedRecordsTest {
     private static final int CHANGES = 50;
@@ -26,29 +27,42 @@ final class ReleasedRecordsTest {
 
     @ParameterizedTest
     @LiveReleases(since = ReleasedVersion.V0_2_0)
-    void statesAndChanges_areReadBothWays(ReleasedVersion release) throws Exception {
+    void statesAndChangesOfARelease_areRead(ReleasedVersion release) throws Exception {
         try (AnyInstance old = opened(release.start(AnyInstance.class, InstanceProgram.class), "old")) {
-            old.fill();
-            old.change(1, CHANGES);
-            deleteChangesBefore(writeStatesOf020(old));
-            old.change(2, CHANGES);
+            writeStatesAndChanges(old);
             try (AnyInstance today = opened(new InstanceProgram(), "today")) {
                 Await.equal(old.values(), today::values);
-
                 Engine engine = ((KafkaObjects) today.objects()).engine();
                 Marker ofRelease = engine.clients.reading(reader ->
                         new LogReader(reader, engine.layout, 0).newestMarker().marker());
                 assertFalse(ofRelease.isCopy());
+            }
+        }
+    }
 
+    @Test
+    void statesAndChangesOfToday_areReadByTheLastRelease() throws Exception {
+        ReleasedVersion release = ReleasedVersion.last();
+        try (AnyInstance old = opened(release.start(AnyInstance.class, InstanceProgram.class), "old")) {
+            writeStatesAndChanges(old);
+            try (AnyInstance today = opened(new InstanceProgram(), "today")) {
+                Await.equal(old.values(), today::values);
                 today.change(3, CHANGES);
                 Await.equal(today.values(), old::values);
-
+                Engine engine = ((KafkaObjects) today.objects()).engine();
                 deleteChangesBefore(engine.stateWriter.write(0).next());
                 try (AnyInstance late = opened(release.start(AnyInstance.class, InstanceProgram.class), "late")) {
                     Await.equal(today.values(), late::values);
                 }
             }
         }
+    }
+
+    private void writeStatesAndChanges(AnyInstance old) throws Exception {
+        old.fill();
+        old.change(1, CHANGES);
+        deleteChangesBefore(writeStatesOf020(old));
+        old.change(2, CHANGES);
     }
 
     private AnyInstance opened(AnyInstance instance, String instanceName) {

@@ -126,17 +126,15 @@ final class SilentDatabaseTest {
         }
     }
 
-    /** The servers of 1.0.0 drop their unconfirmed changes in this failover, and say so. */
     @Test
-    @Tag("older")
     void serversOfTheLastRelease_runBesideTodays_throughAFailoverAndARollingUpdate() throws Exception {
         try (Scene scene = new Scene("mixed-versions", false)) {
             PostgresCluster standby = scene.addStandby(true);
-            Server oldManual = scene.start(Kind.MANUAL, ReleasedVersion.V1_0_0);
-            Server oldStarter = scene.start(Kind.STARTER, ReleasedVersion.V1_0_0);
+            Server oldManual = scene.start(Kind.MANUAL, ReleasedVersion.last());
+            Server oldStarter = scene.start(Kind.STARTER, ReleasedVersion.last());
             Server editors = scene.start(Kind.EDITORS);
             scene.start(Kind.MANUAL).stop();
-            Server rolledBack = scene.start(Kind.MANUAL, ReleasedVersion.V1_0_0);
+            Server rolledBack = scene.start(Kind.MANUAL, ReleasedVersion.last());
             oldManual.stop();
             Server manual = scene.start(Kind.MANUAL);
 

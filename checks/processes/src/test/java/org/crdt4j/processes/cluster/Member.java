@@ -52,11 +52,7 @@ public abstract class Member implements AutoCloseable {
             classPath.add(release.jar(module).toRealPath().toString());
         }
         classPath.add(System.getProperty("java.class.path"));
-        launch(
-                String.join(File.pathSeparator, classPath),
-                release.isAtLeast(ReleasedVersion.V0_4_0)
-                        ? cluster.setup()
-                        : cluster.setup().withoutForgetting());
+        launch(String.join(File.pathSeparator, classPath), cluster.setup());
     }
 
     private void launch(String classPath, Setup setup) throws IOException {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.processes.faults;
 
-import java.util.List;
 import java.util.Optional;
 import org.crdt4j.processes.cluster.Cluster;
 import org.crdt4j.processes.cluster.Device;
@@ -79,14 +78,11 @@ final class ClientFaults {
     }
 
     /**
-     * A client of a release exchanges changes with a server. It is then updated while it has an unsent change, and joins the traffic. The
-     * rounds take the releases in turns, and seed 1 has the oldest.
+     * A client of the last release exchanges changes with a server. It is then updated while it has an unsent change, and joins the traffic.
      */
     static void runOldClient(Cluster cluster, Choices choices) throws Exception {
         Member server = choices.of(cluster.servers());
-        List<ReleasedVersion> releases = ReleasedVersion.live(ReleasedVersion.V0_3_0);
-        ReleasedVersion release = releases.get(Math.floorMod(cluster.setup().seed() - 1, releases.size()));
-        Device device = cluster.addDeviceOfRelease(choices.of(cluster.devices()).user(), release);
+        Device device = cluster.addDeviceOfRelease(choices.of(cluster.devices()).user(), ReleasedVersion.last());
         checkPassed(device, server, SpaceName.SHARED_1);
         checkPassed(server, device, SpaceName.SHARED_1);
 

@@ -83,7 +83,7 @@ final class Visit {
     /** A client of 0.4.0 or later sends orders. It is then updated while it has work that is set aside, and unsent changes. */
     static void ofRelease(Cluster cluster, Choices choices) throws Exception {
         Visit visit = new Visit(cluster, choices);
-        visit.begin(Optional.of(choices.of(ReleasedVersion.live(ReleasedVersion.V0_4_0))), false, "all");
+        visit.begin(Optional.of(ReleasedVersion.last()), false, "all");
         visit.write(8);
         visit.check();
         visit.device.link().silence();

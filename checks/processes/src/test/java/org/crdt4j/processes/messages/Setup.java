@@ -44,16 +44,7 @@ public record Setup(
                 seed % 7 < 4);
     }
 
-    /** Returns these settings for a release that lacks {@code forgetAfter}. */
-    public Setup withoutForgetting() {
-        return parse(arguments(false));
-    }
-
     public List<String> toArguments() {
-        return arguments(forgets);
-    }
-
-    private List<String> arguments(boolean withForgetting) {
         return Stream.<Object>of(
                         seed,
                         folder,
@@ -64,7 +55,7 @@ public record Setup(
                         reclaimsRights,
                         hasRules,
                         expires,
-                        withForgetting)
+                        forgets)
                 .map(String::valueOf)
                 .toList();
     }

@@ -31,7 +31,7 @@ import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.sketch.BloomFilter;
 
-/** Has a subject for each type of the API, so that the types of a new release join by themselves. It runs on 0.8.0 and later. */
+/** Has a subject for each type of the API, so that the types of a new release join by themselves. */
 public final class CallsProgram implements AnyCalls {
     static final String NAME = "x";
     private static final Pattern HANDLE = Pattern.compile(".*\\.ReplicaObjects#(\\w+)\\(Ljava/lang/String;\\)");
