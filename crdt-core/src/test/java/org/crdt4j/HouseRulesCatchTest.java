@@ -79,10 +79,6 @@ final class HouseRulesCatchTest {
                 HouseRulesTest.theCoreDoesNotUseItsHost,
                 "package org.crdt4j.replica.host; public class Upper {}",
                 "package org.crdt4j.replica; class Curious { org.crdt4j.replica.host.Upper upper; }");
-        assertCaught(
-                HouseRulesTest.theCoreDoesNotUseTheForwarder,
-                "package org.crdt4j.replica; public class ReplicaLog {}",
-                "package org.crdt4j.replica; class Curious { ReplicaLog log; }");
     }
 
     @ParameterizedTest

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks what is public only because another package or module of the library needs it. Applications and authors of types should
- * not call or implement it: it may change or disappear in any release. What had this annotation in 0.3.0 or earlier keeps working.
+ * not call or implement it: it may change or disappear in any release.
  *
  * <p>On a type, it applies to all members and nested types. On a method, it applies to all overrides.
  */

@@ -82,7 +82,7 @@ final class TombstoneCollector {
         return needed;
     }
 
-    /** Returns some spans, which have no droppable leaves, with their chains shortened. Versions before 0.3.0 cannot join the result. */
+    /** Returns some spans, which have no droppable leaves, with their chains shortened. */
     static List<Span> withShortChains(List<Span> spans, DotCover droppable) {
         TombstoneCollector collector = new TombstoneCollector(spans, droppable);
         @Nullable Span[] rest = spans.toArray(new Span[0]);

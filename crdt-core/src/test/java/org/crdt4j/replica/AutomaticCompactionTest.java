@@ -18,7 +18,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.map.LastWriterWinsMap;
-import org.crdt4j.replica.message.Message;
 import org.junit.jupiter.api.Test;
 
 /** What replicas drop by default, and what they keep for a replica that is behind or for a late write. */
@@ -434,17 +433,6 @@ final class AutomaticCompactionTest {
         Replica clone = copyOf(disk);
         cluster.run(Duration.ofMinutes(1), 180, eu, stored, clone);
         assertEquals(1, clone.version().get(stored.id()));
-    }
-
-    @Test
-    void olderPeer_stopsAllCompaction_whileItAsks() {
-        removeBelowAWatermark();
-        for (int day = 0; day < 10; day++) {
-            eu.receive(Talk.encode(new Message.Pull(VersionVector.empty(), false)));
-            cluster.days(1, eu, us);
-        }
-        assertTrue(dots(us, "map") >= KEYS);
-        assertEquals(Set.of(ReplicaId.of(0)), us.compaction().waitsFor().keySet());
     }
 
     @Test

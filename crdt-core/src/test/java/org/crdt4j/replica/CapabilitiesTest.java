@@ -10,14 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.replica.compat.VersionMark;
-import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.Profile;
@@ -84,19 +81,6 @@ final class CapabilitiesTest {
                 Set.of(Capability.GAPS),
                 ((Message.Capabilities) Talk.decode(announcement)).profile().capabilities());
         assertEquals(List.of(Message.Capabilities.class), kinds(Talk.replies(open(1, WITH_ITEM), announcement)));
-    }
-
-    @Test
-    void answer_usesOnlyWhatThePeerHasAnnounced() {
-        byte[] pull = Talk.encode(new Message.Pull(VersionMark.tagged(VersionVector.empty(), LATER_TAG), false));
-        for (int code : List.of(1, 2)) {
-            Replica eu = Replica.builder("eu")
-                    .batchLimits(BatchLimits.STANDARD.withParts(1, 1))
-                    .open();
-            eu.set("tags").addAll(List.of("a", "b", "c"));
-            eu.receive(announcementOfALaterVersion(code));
-            assertEquals(code == 1, kinds(Talk.replies(eu, pull)).contains(Message.Piece.class));
-        }
     }
 
     @Test

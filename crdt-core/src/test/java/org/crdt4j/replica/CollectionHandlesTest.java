@@ -246,15 +246,14 @@ class CollectionHandlesTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void deprecatedNames_areLiveViewsToo() {
+    void viewsOfAllKinds_areLive() {
         Replica replica = Replica.builder("aliases").open();
-        var set = replica.set("set").view();
-        var list = replica.list("list").view();
-        var log = replica.causalLog("log").view();
+        var set = replica.set("set").elements();
+        var list = replica.list("list").elements();
+        var log = replica.causalLog("log").items();
         var map = replica.map("map").entries();
         var expiring = replica.expiringMap("expiring").entries();
-        var counters = replica.counterMap("counters").counts();
+        var counters = replica.counterMap("counters").view();
 
         replica.set("set").add("a");
         replica.list("list").add("b");

@@ -24,7 +24,6 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.ResettableCounter;
-import org.crdt4j.replica.message.Message;
 import org.crdt4j.sequence.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -349,16 +348,6 @@ final class ForgettingTest {
 
         cluster.days(8, shop);
         assertEquals(Set.of(), shop.names());
-    }
-
-    @Test
-    void olderPeer_stopsForgetting_whileItAsks() {
-        churn(eu);
-        for (int day = 0; day < 12; day++) {
-            eu.receive(Talk.encode(new Message.Pull(VersionVector.empty(), false)));
-            cluster.days(1, eu, us);
-        }
-        assertEquals(KEYS, dots(us, "map"));
     }
 
     @Test

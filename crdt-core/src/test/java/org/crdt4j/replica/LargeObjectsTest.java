@@ -2,7 +2,6 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,7 +31,6 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.replica.message.BatchLimits;
-import org.crdt4j.replica.store.SyncRules;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.set.GrowOnlySet;
 import org.junit.jupiter.api.Tag;
@@ -243,29 +241,6 @@ class LargeObjectsTest {
                 reader.checkpoint();
             }
         }
-    }
-
-    @Test
-    void peerOfTheFirstRelease_getsWhatItCanRead_andIsNotToldThatItHasTheRest() {
-        SyncRules first = new SyncRules() {
-            @Override
-            public boolean announces() {
-                return false;
-            }
-        };
-        Codec codec =
-                Codec.builder().limits(Limits.defaults().withMaxItems(500)).build();
-        Replica writer = builder(1).codec(codec).open();
-        for (int number = 0; number < 600; number++) {
-            writer.set("large").add("element " + number);
-        }
-        writer.set("small").add("x");
-        Replica old = builder(2).codec(codec).rules(first).open();
-        Talk.among(writer, old);
-        assertEquals(Set.of("x"), old.set("small").snapshot());
-        assertEquals(Set.of("small"), old.names());
-        assertFalse(old.version().covers(writer.version()));
-        assertTrue(writer.stats().refused().containsKey("LimitExceededException"));
     }
 
     @Test

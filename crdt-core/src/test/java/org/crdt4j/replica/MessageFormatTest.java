@@ -75,9 +75,9 @@ class MessageFormatTest {
     /** Each kind of message, as ordinary and as extreme as it can be. */
     private static Message report() {
         List<Member> members = Stream.of(
-                        new Member(EU, VersionVector.of(US, 1), 5_000, 6_000, Member.Presence.PRESENT, true),
-                        Member.noticed(US, 7_000, false),
-                        new Member(ReplicaId.of(77), FLOOR, Long.MAX_VALUE, 1, Member.Presence.ENDED, false))
+                        new Member(EU, VersionVector.of(US, 1), 5_000, 6_000, Member.Presence.PRESENT),
+                        Member.noticed(US, 7_000),
+                        new Member(ReplicaId.of(77), FLOOR, Long.MAX_VALUE, 1, Member.Presence.ENDED))
                 .sorted(Comparator.comparing(Member::id))
                 .toList();
         return new Message.Progress(EU, members, true);
@@ -101,7 +101,6 @@ class MessageFormatTest {
                 new Message.RangePull(COMPARED),
                 new Message.RangeRows(COMPARED, FLOOR, VERSION, List.of(BARE)),
                 new Message.RangeRows(COMPARED, FLOOR, VERSION, List.of(BARE, ROW), LINKS),
-                new Message.SummarisedRows(ANSWER, 3),
                 report(),
                 new Message.Capabilities(US, Long.MAX_VALUE, PROFILE, true, new byte[] {1, 2}),
                 new Message.Capabilities(EU, 0, new Profile(0, Set.of(), List.of()), false, null),
@@ -477,7 +476,6 @@ class MessageFormatTest {
             }
         }
         messages.add(Talk.encode(new Message.Outline(ANSWER, us.version(), 1_000)));
-        messages.add(Talk.encode(new Message.SummarisedRows(ANSWER, 0)));
         messages.add(Talk.encode(new Message.Capabilities(EU, 1, PROFILE, true, messages.get(0))));
         messages.add(Talk.encode(new Message.Check(Fingerprint.ZERO)));
         messages.add(Talk.encode(report()));

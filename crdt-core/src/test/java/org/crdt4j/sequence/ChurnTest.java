@@ -101,7 +101,7 @@ class ChurnTest {
             if (number % 100 == 99) {
                 Stability stability =
                         Stability.of(all.get(0).version().meet(all.get(1).version()));
-                all.forEach(replica -> replica.compact(stability.ofCurrentReplicas()));
+                all.forEach(replica -> replica.compact(stability));
                 if (number % OPERATIONS >= OPERATIONS / 2) {
                     sizes[number / OPERATIONS] += sizeOf(writer) / (OPERATIONS / 200);
                 }

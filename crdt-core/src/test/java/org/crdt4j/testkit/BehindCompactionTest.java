@@ -170,8 +170,7 @@ class BehindCompactionTest {
                     .reduce(VersionVector::meet)
                     .orElseThrow();
             if (compacts) {
-                replica.compact(
-                        Stability.of(VersionVector.empty(), stable, id -> true).ofCurrentReplicas());
+                replica.compact(Stability.of(VersionVector.empty(), stable, id -> true));
             }
         }
 

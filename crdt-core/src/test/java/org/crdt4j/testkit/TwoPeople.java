@@ -59,7 +59,7 @@ final class TwoPeople {
 
     void compact() {
         sync();
-        Stability stability = Stability.of(ann.version().meet(bob.version())).ofCurrentReplicas();
+        Stability stability = Stability.of(ann.version().meet(bob.version()));
         ann.compact(stability);
         bob.compact(stability);
     }

@@ -34,7 +34,6 @@ final class HouseRulesTest {
                     "node",
                     Set.of(
                             "antientropy",
-                            "compat",
                             "dissemination",
                             "internal",
                             "member",
@@ -46,7 +45,6 @@ final class HouseRulesTest {
                             "transport")),
             Map.entry("metrics", Set.of("member", "node", "reason")),
             Map.entry("antientropy", Set.of("message")),
-            Map.entry("compat", Set.of("message")),
             Map.entry("dissemination", Set.of("internal", "message")),
             Map.entry("membership", Set.of("internal", "member", "message", "reason")),
             Map.entry("security", Set.of("message", "reason")),
@@ -60,7 +58,6 @@ final class HouseRulesTest {
 
     private static final String[] PROTOCOLS = {
         ROOT + ".antientropy..",
-        ROOT + ".compat..",
         ROOT + ".dissemination..",
         ROOT + ".membership..",
         ROOT + ".message..",

@@ -13,27 +13,20 @@ import org.crdt4j.crdt.Stability;
  * @param seenByActive the events that all have but those that are left out
  * @param leftOut the replicas that are left out
  * @param reporting the replicas that have themselves confirmed that they have {@code seenByActive}
- * @param areAllCurrent whether none may be of 0.1.0 or 0.2.0
  */
-record Horizon(
-        VersionVector seenByAll,
-        VersionVector seenByActive,
-        Set<ReplicaId> leftOut,
-        Set<ReplicaId> reporting,
-        boolean areAllCurrent) {
+record Horizon(VersionVector seenByAll, VersionVector seenByActive, Set<ReplicaId> leftOut, Set<ReplicaId> reporting) {
 
     /** Returns the horizon of a replica whose peers do not report, such as a space: they count as having all events. */
     static Horizon assumed(VersionVector version) {
-        return new Horizon(version, version, Set.of(), Set.of(), true);
+        return new Horizon(version, version, Set.of(), Set.of());
     }
 
     /** Returns the horizon for forgetting the traces of old events. */
     Horizon until(VersionVector old, boolean isByAgeAlone) {
-        return new Horizon(seenByAll.meet(old), old, isByAgeAlone ? Set.of() : leftOut, Set.of(), areAllCurrent);
+        return new Horizon(seenByAll.meet(old), old, isByAgeAlone ? Set.of() : leftOut, Set.of());
     }
 
     Stability stability() {
-        Stability stability = Stability.of(seenByAll, seenByActive, leftOut::contains);
-        return areAllCurrent ? stability.ofCurrentReplicas() : stability;
+        return Stability.of(seenByAll, seenByActive, leftOut::contains);
     }
 }

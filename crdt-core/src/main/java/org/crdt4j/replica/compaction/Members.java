@@ -44,7 +44,7 @@ final class Members {
     }
 
     private int indexOf(ReplicaId id) {
-        return Collections.binarySearch(members, Member.noticed(id, 0, false), BY_ID);
+        return Collections.binarySearch(members, Member.noticed(id, 0), BY_ID);
     }
 
     /** Adds or replaces an entry. */

@@ -25,9 +25,9 @@ record Note(Kind kind, VersionVector events, VersionVector clock, int type, Stri
         EXPIRED,
         /** It has copied or dropped the content that the facts list, or reports that the application has removed it. */
         KEPT,
-        /** The form of {@link #EXPIRED} that version 0.3.0 reads and writes. */
+        /** The form of {@link #EXPIRED} without facts, which releases up to 1.4.0 have stored. */
         DELETED,
-        /** The form of {@link #KEPT} that version 0.3.0 reads and writes. */
+        /** The form of {@link #KEPT} without facts, which releases up to 1.4.0 have stored. */
         REVIVED
     }
 

@@ -52,7 +52,7 @@ final class Reviver {
             revive(entry, verdict, before);
         } else if (verdict.hasNews()) {
             Revival report = verdict.revival(VersionVector.empty(), false);
-            LongFunction<ExpiryLog.Entries> written = event -> log.revival(name, type, report.made(), event, List.of());
+            LongFunction<ExpiryLog.Entries> written = event -> log.revival(name, type, report.made(), event);
             log.write(written.apply(identity.lastEvent() + written.apply(1).size()));
         }
     }
@@ -84,14 +84,12 @@ final class Reviver {
         if (!changes && !declines && !verdict.hasNews()) {
             return;
         }
-        List<Note> restored = restores && changes ? verdict.missed() : List.of();
         int type = ExpiryLog.typeOf(entry);
         long lastNote = identity.lastEvent()
-                + log.revival(entry.name(), type, trial.made(), 1, restored).size();
+                + log.revival(entry.name(), type, trial.made(), 1).size();
         trial = revivals.get();
         tryOut(present, earlier, trial, lastNote);
-        ExpiryLog.Entries notes =
-                log.revival(entry.name(), type, trial.made(), changes ? lastNote + 1 : lastNote, restored);
+        ExpiryLog.Entries notes = log.revival(entry.name(), type, trial.made(), changes ? lastNote + 1 : lastNote);
         commit(entry, notes, live -> {
             listeners.changesAreLocal(false); // an editor has not made these changes, and has to show them
             live.revive(earlier, revivals.get());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.message;
 
-/** Something that a replica understands in addition to the messages of 0.1.0. It is used only with peers that have announced it. */
+/** Something that a replica announces to its peers. All supported releases have all of these, and announce them in their {@link Profile}. */
 public enum Capability {
     /** Reads rows that come in {@link Message.Piece}s, and the floors of rows. */
     PIECES(1),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.compat;
+package org.crdt4j.replica.message;
 
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
@@ -8,12 +8,12 @@ import org.crdt4j.causality.VersionVector;
 
 /**
  * Encodes the events that a replica has beyond its version, for a {@code Message.Pull}. Some were applied. Others wait for an earlier event on
- * the same object, see {@code Capability.GAPS}. 0.1.0 needs this form, and 0.2.0 sends it.
+ * the same object.
  */
 public final class EventsAhead {
 
-    /* 0.1.0 has one context for both kinds. So waiting events are listed twice, the second time under a fictitious replica whose
-     * incarnation is counted down from the maximum. 0.1.0 ignores these entries. */
+    /* A pull has one context for both kinds. So waiting events are listed twice, the second time under a fictitious replica whose
+     * incarnation is counted down from the maximum. */
 
     private EventsAhead() {}
 
@@ -31,7 +31,7 @@ public final class EventsAhead {
         return beyond.snapshot();
     }
 
-    /** Returns the applied events of a peer that marks the waiting ones. */
+    /** Returns the applied events in the context of a pull. */
     public static CausalContext effective(CausalContext beyond) {
         MutableCausalContext all = new MutableCausalContext();
         MutableCausalContext waiting = new MutableCausalContext();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.compat;
+package org.crdt4j.replica.message;
 
 import java.util.Optional;
 import org.crdt4j.causality.ReplicaId;
@@ -9,12 +9,11 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells writers that a replica has refused their events, in a form that 0.1.0 and 0.2.0 ignore: as the request for a range of a scan that no
- * replica has started. It cannot depend on a capability, since neither a refused message nor a file says who will read the reply.
+ * Tells writers that a replica has refused their events. The notice has the form of a request for a range of a scan that no replica
+ * has started.
  *
  * @param by the replica that refused the events
  * @param object the name of their object

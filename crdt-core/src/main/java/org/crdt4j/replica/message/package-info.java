@@ -6,6 +6,10 @@
  * describes. {@code BatchLimits} says how much goes into one message. {@code Profile}, {@code Fingerprint} and {@code AtomicEvents}
  * are parts of messages that have logic of their own.
  *
+ * <p>Some information has no field of its own, and is encoded in other fields: {@code VersionMark} in a version, {@code EventsAhead} in the
+ * context of a pull, {@code RefusalNotice} as the request for a range, and {@code Stamps} as a row. It is removed again when the message is read,
+ * so it never reaches a version, a clock or an application.
+ *
  * <p>Invariants:
  *
  * <ul>

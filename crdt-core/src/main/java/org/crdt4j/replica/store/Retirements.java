@@ -14,7 +14,6 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the retired replicas, so that a version can leave out the entries that follow from its other entries. Not thread-safe. */
@@ -39,7 +38,7 @@ public final class Retirements {
      */
     public record Retirement(ReplicaId gone, long last, ReplicaId by, long event, boolean isProvisional) {
 
-        /* Marks a provisional one. 0.1.0 and 0.2.0 read the number as usual, so they can complete the versions that it shortens. */
+        /* Marks a provisional one. */
         private static final String LEADING_ZERO = "=0";
 
         /** Creates a final retirement. */
@@ -154,11 +153,6 @@ public final class Retirements {
     /** Whether a replica has a final retirement, so that it must not use its identity any more. */
     public boolean contains(ReplicaId replica) {
         return !byAuthor.isEmpty() && finalOnes(replica).findAny().isPresent();
-    }
-
-    /** Whether one of the events is of a replica with any retirement. 0.1.0 and 0.2.0 refuse such events, and take them only in rows. */
-    public boolean includeAnAuthorOf(List<Message.AnyPush> events) {
-        return events.stream().anyMatch(event -> last(event.origin()) > 0);
     }
 
     /** Whether a replica was finally retired by any incarnation of another one. */

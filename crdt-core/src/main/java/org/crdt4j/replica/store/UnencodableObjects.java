@@ -54,12 +54,11 @@ public final class UnencodableObjects {
         }
     }
 
-    /** Returns the exception for an object that is too large for a peer of 0.1.0. */
+    /** Returns the exception for an object that is too large for a comparison, which takes no pieces. */
     public static LimitExceededException tooLarge(ObjectEntry<?, ?, ?> entry) {
         return new LimitExceededException(ObjectNames.quoted(entry.name()) + ", "
                 + Article.with(entry.type().name())
-                + ", is too large for a message, and the peer runs a version that takes it only whole: update"
-                + " the peer");
+                + ", is too large to be compared in one message");
     }
 
     /** Returns the number of encoding failures by exception name. */

@@ -3,10 +3,8 @@ package org.crdt4j.replica.sync;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
-import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ReplicaState;
@@ -56,8 +54,7 @@ final class DigestReceiver {
         claims.check(pull.version());
         VersionVector theirs = claims.seenBy(pull.version());
         var complete = new Message.Pull(theirs, pull.scan(), pull.beyond());
-        Set<Capability> capabilities = introductions.capabilitiesIn(pull.version());
-        return compared(introductions.onPull(pull, () -> replies.answer(complete, capabilities)), theirs);
+        return compared(introductions.onPull(pull, () -> replies.answer(complete)), theirs);
     }
 
     private Reaction compared(Reaction reaction, VersionVector theirs) {

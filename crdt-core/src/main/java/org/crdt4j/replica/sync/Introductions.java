@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -20,10 +19,9 @@ import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
-import org.crdt4j.replica.compat.VersionMark;
-import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.Profile;
+import org.crdt4j.replica.message.VersionMark;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaCounters;
@@ -32,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Exchanges {@link Profile}s with peers, and keeps data from those whose classes conflict with the local ones. Guarded by the replica's lock.
  *
- * <p>Most messages do not name their sender, and a peer may be rolled back at any time. So capabilities are not kept by peer. Each request has
- * the tag of its sender's profile, and the profiles are kept by tag. A request with the local tag needs nothing more.
+ * <p>Most messages do not name their sender, and a peer may be rolled back at any time. So profiles are not kept by peer. Each request has
+ * the tag of its sender's profile, under which that profile is kept. A request with the local tag needs nothing more.
  */
 public final class Introductions {
     private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
@@ -41,7 +39,7 @@ public final class Introductions {
     private static final int MAX_PEERS = 1_024;
     private static final int MAX_TAGGED_DIGESTS = 16;
 
-    private record Known(Set<Capability> capabilities, List<Refusal> conflicts) {}
+    private record Known(List<Refusal> conflicts) {}
 
     /* a conflicting replica, with the number of its last event when it said so */
     private record Barred(long lastEvent, Refusal conflict) {}
@@ -77,7 +75,7 @@ public final class Introductions {
         this.counters = counters;
         this.replies = replies;
         own = replies.profile();
-        same = new Known(own.capabilities(), List.of());
+        same = new Known(List.of());
         digestsToTag = own.classes().isEmpty() ? 0 : MAX_TAGGED_DIGESTS;
     }
 
@@ -123,7 +121,7 @@ public final class Introductions {
     private Known learn(Profile profile) {
         Known known = find(profile.tag());
         if (known == null) {
-            known = new Known(profile.capabilities(), conflictsWith(profile));
+            known = new Known(conflictsWith(profile));
             if (known.conflicts.isEmpty()) {
                 onClasses.accept(profile.classes());
             }
@@ -147,13 +145,6 @@ public final class Introductions {
         return tag == own.tag() ? same : profiles.get(tag);
     }
 
-    /** Returns what the sender of a request is known to understand. */
-    Set<Capability> capabilitiesIn(VersionVector request) {
-        OptionalLong tag = VersionMark.tagIn(request);
-        Known peer = tag.isPresent() ? find(tag.getAsLong()) : null;
-        return peer == null ? VersionMark.impliedBy(request) : peer.capabilities;
-    }
-
     /** Adds the local announcement to the reaction to a tagged digest. */
     Reaction onDigest(Message.Digest digest, Reaction reaction) {
         OptionalLong tag = VersionMark.tagIn(digest.version());
@@ -170,7 +161,6 @@ public final class Introductions {
     Reaction onPull(Message.Pull pull, Supplier<Iterator<byte[]>> answer) {
         OptionalLong tag = VersionMark.tagIn(pull.version());
         Known peer = tag.isPresent() ? find(tag.getAsLong()) : null;
-        hasMetKnownPeer |= tag.isEmpty(); // an older peer will never introduce itself
         if (peer != null && !peer.conflicts.isEmpty()) {
             return Reactions.replyingFirst(announcement(true), refuse(peer));
         }

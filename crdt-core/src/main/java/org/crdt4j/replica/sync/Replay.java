@@ -41,8 +41,7 @@ final class Replay {
             }
         }
         boolean isCheaper = events.size() == 1 || (!events.isEmpty() && areRowsCostly(seen, events.size()));
-        boolean mayBeRefused = state.received().retirements().includeAnAuthorOf(events);
-        return isCheaper && !mayBeRefused && !mayBeStuck(events.get(0)) ? events : List.of();
+        return isCheaper && !mayBeStuck(events.get(0)) ? events : List.of();
     }
 
     private boolean areRowsCostly(VersionVector seen, int events) {

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.sync;
 
-import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.SyncRules;
@@ -15,22 +13,17 @@ import org.crdt4j.replica.store.SyncRules;
  *
  * @param since the version of the peer
  * @param beyond the events beyond that version that the peer reports as applied
- * @param capabilities what the peer understands
+ * @param isPulled whether the peer has sent the request, and so can ask for lost messages of the answer
  */
-record Request(VersionVector since, CausalContext beyond, Set<Capability> capabilities) {
-    Request(VersionVector since, Set<Capability> capabilities) {
-        this(since, CausalContext.empty(), capabilities);
+record Request(VersionVector since, CausalContext beyond, boolean isPulled) {
+    /** Creates the request of a peer of which only the version is known. */
+    Request(VersionVector since) {
+        this(since, CausalContext.empty(), false);
     }
 
-    static Request of(Message.Pull pull, Set<Capability> capabilities, SyncRules rules) {
+    static Request of(Message.Pull pull, SyncRules rules) {
         CausalContext beyond = pull.beyond();
-        return beyond == null || !capabilities.contains(Capability.GAPS)
-                ? new Request(pull.version(), capabilities)
-                : new Request(pull.version(), rules.effective(beyond), capabilities);
-    }
-
-    boolean allows(Capability capability) {
-        return capabilities.contains(capability);
+        return new Request(pull.version(), beyond == null ? CausalContext.empty() : rules.effective(beyond), true);
     }
 
     /** Whether the peer has the latest event of each origin on an object, and so all earlier ones. */

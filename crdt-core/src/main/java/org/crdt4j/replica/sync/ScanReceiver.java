@@ -5,11 +5,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
-import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -45,9 +43,9 @@ final class ScanReceiver {
 
     /* A range of a scan that another replica started, perhaps an earlier one at this address, cannot be answered here: this replica may
      * lack events that its header covers. */
-    Reaction onRangePull(Message.RangePull pull, Set<Capability> capabilities) {
+    Reaction onRangePull(Message.RangePull pull) {
         return pull.range().answer().sender().equals(state.id())
-                ? new Reaction(false, replies.range(pull.range(), capabilities))
+                ? new Reaction(false, replies.range(pull.range()))
                 : Reactions.NOTHING;
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>When two nodes dial each other at the same time, both must keep the same one of the two links without negotiation: the one that was
  * dialed by the smaller identity. Of two links in the same direction the later attempt stays, because its dialer has given up the earlier
  * one. The same holds if a node dials long after a link was established. A link of a restarted peer always replaces that of its previous
- * run. A connection whose dialer still has the earlier link does not get here, unless that dialer is of a release up to 0.8.0.
+ * run. A connection whose dialer still has the earlier link does not get here.
  *
  * @param <L> a link
  */

@@ -25,4 +25,11 @@ public final class RefusedException extends Exception {
     public RejectReason reason() {
         return reason;
     }
+
+    /** Returns the refusal of a node before 1.0.0. */
+    public static RefusedException ofUnsupportedRelease() {
+        return new RefusedException(
+                RejectReason.WRONG_VERSION,
+                "the other node runs a release of crdt4j before 1.0.0. Upgrade all nodes to 1.4.0 first, and only then to this release");
+    }
 }

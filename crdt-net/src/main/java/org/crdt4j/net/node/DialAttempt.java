@@ -7,10 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The field {@code attempt} of a greeting. It counts the dials of a node, and names the one peer whose earlier link the connection may
  * replace: the member that the node expects at the address and has no link with. Any other peer that has a link with the node keeps it.
- *
- * <p>Nodes up to 0.8.0 send a plain count, which may replace any link. They read this form as a count too, since it grows with each dial.
  */
 final class DialAttempt {
+    /* Nodes of 1.x let an attempt without this bit replace any link. */
     private static final long NAMES_PEER = 1L << 62;
     private static final int PEER_BITS = 24;
     private static final long PEER_MASK = (1L << PEER_BITS) - 1;
@@ -24,7 +23,7 @@ final class DialAttempt {
 
     /** Returns whether the dialing node may have given up its link with the replica that it has reached. */
     static boolean mayReplaceLinkWith(long attempt, ReplicaId reached) {
-        return (attempt & NAMES_PEER) == 0 || (attempt & PEER_MASK) == shortName(reached);
+        return (attempt & PEER_MASK) == shortName(reached);
     }
 
     /** Returns the attempt in the answer of a node that keeps its earlier link. */

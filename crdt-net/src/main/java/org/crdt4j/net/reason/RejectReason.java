@@ -10,7 +10,7 @@ package org.crdt4j.net.reason;
 public enum RejectReason {
     /** The first bytes of a frame are not those of this protocol. */
     WRONG_MAGIC(1),
-    /** The other side uses another version of the protocol. */
+    /** The other side uses another version of the protocol, or a release before 1.0.0. */
     WRONG_VERSION(2),
     /** A frame declares more bytes than are allowed at this point of the connection. */
     OVERSIZE(3),

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.crdt4j.house.Scale;
@@ -102,13 +101,6 @@ final class FormationSimulationTest {
         assertTrue(dials >= 15 && dials <= 25, () -> dials + " dials");
         assertSame(first, link(running.get(1), running.get(0)));
         assertEquals(List.of(), warnings());
-    }
-
-    @Test
-    void onlySeed_isNotDialedAgain_besideAPeerThatMayReplaceItsLink() {
-        start().capabilities = Set.of();
-        start(1);
-        assertEquals(0, dialsInTenMinutes());
     }
 
     private long dialsInTenMinutes() {

@@ -32,7 +32,8 @@ final class HostileFrames {
 
     private static LinkMessage greeting(String cluster, RandomGenerator random) {
         ReplicaId stranger = ReplicaId.of(random.nextLong(1 << 20, 1 << 30));
-        return new LinkMessage.Hello(Frame.VERSION, new Identity(cluster, stranger, "stranger", random.nextLong()), 1);
+        return new LinkMessage.Hello(
+                Frame.VERSION, new Identity(cluster, stranger, "stranger", Identity.nonceOf(random.nextLong())), 1);
     }
 
     private static byte[] oversize() {

@@ -124,7 +124,8 @@ abstract class HostilePeerContract extends LiveNodes {
     })
     void strangers_areToldWhy(RejectReason reason, int version, String cluster, long id) throws Exception {
         try (RawPeer stranger = RawPeer.dial(transport(), address)) {
-            stranger.send(new LinkMessage.Hello(version, new Identity(cluster, ReplicaId.of(id), "x", 5), 1));
+            stranger.send(new LinkMessage.Hello(
+                    version, new Identity(cluster, ReplicaId.of(id), "x", Identity.nonceOf(5)), 1));
             assertEquals(reason, stranger.awaitEnd());
             assertEquals(1, node.stats().rejects(reason));
         }

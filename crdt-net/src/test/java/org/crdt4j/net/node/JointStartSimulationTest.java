@@ -78,7 +78,6 @@ final class JointStartSimulationTest {
                         .open()));
         cluster.balancer = Balancer.HIDES_SOURCE;
         cluster.isRoundRobin = isRoundRobin;
-        cluster.announcesStages = true;
         return cluster;
     }
 

@@ -6,17 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.PushPacker;
@@ -29,8 +26,6 @@ import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node packs pushes only for peers that have announced that they read them, and it reads those of any peer. */
 final class PackedLinkTest extends LiveNodes {
@@ -64,32 +59,9 @@ final class PackedLinkTest extends LiveNodes {
         replica.close();
     }
 
-    static List<LinkMessage> announcements() {
-        return List.of(
-                new LinkMessage.Capabilities(Map.of(LinkCapability.PACKED_PUSHES, new byte[0])),
-                new LinkMessage.Pong(0x6372_6474_346A_0018L)); // that of 0.2.0
-    }
-
-    private void announce(LinkMessage announcement) throws Exception {
-        peer.send(announcement);
-        peer.send(new LinkMessage.Ping(1));
-        LinkMessage message = peer.receive();
-        while (!message.equals(new LinkMessage.Pong(1))) {
-            message = peer.receive();
-        }
-    }
-
     private LinkMessage nextWithPushes() throws Exception {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
         while (true) {
             LinkMessage message = peer.receive();
-            if (message instanceof Data piece) { // this peer reads no receipts, so it gets long messages in fragments
-                body.writeBytes(piece.body());
-                if (piece.kind() != Data.Kind.FRAGMENT) {
-                    message = new Data(piece.kind(), body.toByteArray());
-                    body.reset();
-                }
-            }
             if (message instanceof LinkMessage.Pushes
                     || (message instanceof Data data && data.kind() == Data.Kind.PUSH)) {
                 return message;
@@ -108,19 +80,14 @@ final class PackedLinkTest extends LiveNodes {
         return packer.take().body();
     }
 
-    @ParameterizedTest
-    @MethodSource("announcements")
-    void pushes_arePackedAfterTheAnnouncement(LinkMessage announcement) throws Exception {
-        replica.counter("sold").increment();
-        assertInstanceOf(Data.class, nextWithPushes());
-        announce(announcement);
+    @Test
+    void pushes_arePacked() throws Exception {
         replica.counter("sold").increment();
         assertInstanceOf(LinkMessage.Pushes.class, nextWithPushes());
     }
 
     @Test
     void burstOfPackedAndLargePushes_arrivesWholeAndInOrder() throws Exception {
-        announce(announcements().get(0));
         replica.onPush(made::add);
         for (int i = 0; i < 1000; i++) {
             replica.set("tags").add(i % 400 == 300 ? "x".repeat(5000) + i : i);

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import java.io.IOException;
 import java.time.Duration;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.FrameDecoder;
 import org.crdt4j.net.message.Identity;
@@ -34,7 +33,7 @@ final class RawPeer implements AutoCloseable {
     }
 
     static Identity identity(long id) {
-        return new Identity("crdt4j", ReplicaId.of(id), "raw-" + id, 1000 + id);
+        return new Identity("crdt4j", ReplicaId.of(id), "raw-" + id, Identity.nonceOf(1000 + id));
     }
 
     /** Dials and completes the handshake. */
@@ -74,8 +73,7 @@ final class RawPeer implements AutoCloseable {
     /** Returns the next message other than rumours and capabilities; fails at the end of the connection. */
     LinkMessage receive() throws IOException, RefusedException {
         LinkMessage message = receiveOrEnd();
-        while (message instanceof LinkMessage.Rumours
-                || OlderNodes.fromPeer(message) instanceof LinkMessage.Capabilities) {
+        while (message instanceof LinkMessage.Rumours || message instanceof LinkMessage.Capabilities) {
             message = receiveOrEnd();
         }
         assertNotNull(message, "the node has closed the connection");

@@ -97,9 +97,6 @@ final class SimulatedCluster<P extends Participant> {
     /** While this is set, the balancer leads the first two nodes to each other, the next two to each other, and so on. */
     boolean isPairing;
 
-    /** Whether nodes tell each other if they have the data. Otherwise each takes its first peer for one that has it. */
-    boolean announcesStages;
-
     /**
      * The share of frames that a connection has to retransmit, from 0 to 1: the frame and all later ones are delayed. This is the effect of
      * lost packets under TCP, while a {@linkplain Faults#loss loss} is permanent.

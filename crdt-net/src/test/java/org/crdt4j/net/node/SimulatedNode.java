@@ -7,18 +7,14 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.LinkMessage.Receipt;
@@ -52,10 +48,6 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     final List<String> warnings = new ArrayList<>();
 
     private final FormationLog log = new FormationLog(warnings::add, note -> {});
-
-    /** What it announces to its peers. */
-    Set<LinkCapability> capabilities =
-            Set.of(LinkCapability.PACKED_RECEIPTS, LinkCapability.FAREWELLS, LinkCapability.KEEPS_LINK);
 
     boolean slow;
     boolean up = true;
@@ -98,7 +90,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 Duration.ofHours(1),
                 Joining.STANDARD);
         Identity identity =
-                new Identity("sim", replica.id(), replica.name(), OlderNodes.nonce(cluster.random.nextLong()));
+                new Identity("sim", replica.id(), replica.name(), Identity.nonceOf(cluster.random.nextLong()));
         engine = new Engine(identity, config, cluster.random.split(), new Counters(), cluster.now);
         replica.onPush(body -> step(engine -> engine.push(body, cluster.now)));
         cluster.schedule(cluster.now, this::tick);
@@ -304,15 +296,13 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         } else if (next instanceof Outgoing.Digest) {
             replica.tick();
             send(end, Data.Kind.DIGEST, replica.digest());
-            replica.reportFor(Objects.requireNonNull(end.link.peer).replica(), false)
+            replica.report()
                     .filter(report -> !hasHandedOverIdentity)
                     .ifPresent(report -> send(end, Data.Kind.DIGEST, report));
         } else if (next instanceof Outgoing.Receipt) {
             Receipt receipt =
                     engine.receipts().take(end.link).with(replica.token().orElse(null));
-            engine.receipts()
-                    .messagesFor(end.link, receipt)
-                    .forEach(each -> cluster.send(end, Frame.encode(each), null));
+            cluster.send(end, Frame.encode(end.link.receipts.packer.pack(receipt)), null);
         } else if (next instanceof Outgoing.Part part) {
             Iterator<byte[]> parts = part.parts();
             byte[] body = parts.next();
@@ -392,16 +382,13 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     /* Takes the place of the message with which a peer announces them. */
     private void learnCapabilities(Link link, SimulatedNode<P> peer) {
         link.hasStorage = !peer.replica.isEphemeral();
-        link.capabilities = peer.capabilities;
-        engine.receipts().announced(link, true);
-        if (cluster.announcesStages) {
-            engine.peers()
-                    .announced(
-                            link,
-                            new StatusFormat.Announced(
-                                    peer.engine.peers().readiness().stage(), !link.hasStorage),
-                            cluster.now);
-        }
+        engine.receipts().announced(link);
+        engine.peers()
+                .announced(
+                        link,
+                        new StatusFormat.Announced(
+                                peer.engine.peers().readiness().stage(), !link.hasStorage),
+                        cluster.now);
     }
 
     private void use(SimulatedEnd<P> end, Data data) throws RefusedException {

@@ -10,9 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Frame;
-import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.StatusFormat;
@@ -41,15 +39,14 @@ final class StoppingLinkTest extends LiveNodes {
     /* Connects as a node of this release that has no storage. */
     private RawPeer link(GossipNode node, long id, boolean isStopping) throws Exception {
         Map<LinkCapability, byte[]> capabilities = new EnumMap<>(LinkCapability.class);
-        capabilities.put(LinkCapability.RECEIPTS, new byte[0]);
+        capabilities.put(LinkCapability.KEEPS_LINK, new byte[0]);
         capabilities.put(
                 LinkCapability.STATUS, new StatusFormat.Announced(LinkMessage.Status.Stage.WAITING, true).toBytes());
         if (isStopping) {
             capabilities.put(LinkCapability.STOPPING, new byte[0]);
         }
         RawPeer peer = RawPeer.dial(transport(), node.address());
-        peer.send(new LinkMessage.Hello(
-                Frame.VERSION, new Identity("crdt4j", ReplicaId.of(id), "raw-" + id, OlderNodes.nonce(id)), 1));
+        peer.send(new LinkMessage.Hello(Frame.VERSION, RawPeer.identity(id), 1));
         peer.await(LinkMessage.HelloAck.class);
         peer.send(new LinkMessage.Capabilities(capabilities));
         return peer;

@@ -139,7 +139,7 @@ final class TlsGossipTest extends LiveNodes {
         Transport shared = of("raw-66", "raw-67");
         RawPeer holder = RawPeer.greeted(shared, address, 66);
         // The same name, but a new identity; the same certificate under another name.
-        Identity renamed = new Identity("crdt4j", ReplicaId.of(67), "raw-66", 5);
+        Identity renamed = new Identity("crdt4j", ReplicaId.of(67), "raw-66", Identity.nonceOf(5));
         for (Identity identity : new Identity[] {renamed, RawPeer.identity(67)}) {
             try (RawPeer thief = RawPeer.dial(shared, address)) {
                 thief.send(new LinkMessage.Hello(1, identity, 1));
@@ -192,7 +192,7 @@ final class TlsGossipTest extends LiveNodes {
 
     @Test
     void memberCannotTakeTheIdentityOfAnother() throws Exception {
-        Identity stolen = new Identity("crdt4j", honest.id(), "raw-66", 5);
+        Identity stolen = new Identity("crdt4j", honest.id(), "raw-66", Identity.nonceOf(5));
         try (RawPeer thief = RawPeer.dial(of("raw-66"), address)) {
             thief.send(new LinkMessage.Hello(1, stolen, 1));
             assertEquals(RejectReason.WRONG_IDENTITY, thief.awaitEnd());
