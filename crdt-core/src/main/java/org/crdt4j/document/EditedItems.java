@@ -70,11 +70,11 @@ public final class EditedItems {
                         && !KeyRole.WRITTEN.isIn(entry)
                         && !FieldObject.type(field.kind())
                                 .over(writer, (FieldStore) entry.child())
-                                .isVacant()) {
+                                .hasNoContent()) {
                     outline.updateField(field, unchanged -> {});
                 }
             });
         }
-        return outline.isVacant() ? edits.bottom() : outline.state().store();
+        return outline.isEmpty() ? edits.bottom() : outline.state().store();
     }
 }

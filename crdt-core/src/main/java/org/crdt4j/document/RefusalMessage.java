@@ -33,7 +33,7 @@ final class RefusalMessage {
     }
 
     private static String causeOfAbsence(List<Document> documents) {
-        if (documents.stream().allMatch(Document::isVacant)) {
+        if (documents.stream().allMatch(Document::isEmpty)) {
             return " If the document does not exist yet, write a record first, or read it with find. If a nested record may be absent,"
                     + " declare it as Optional";
         }

@@ -76,7 +76,7 @@ class CounterMapTest {
         assertEquals(Set.of("tea"), dublin.keys());
         dublin.remove("tea");
         assertFalse(dublin.containsKey("tea"));
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
         assertEquals(Map.of(), dublin.value());
     }
 
@@ -87,7 +87,7 @@ class CounterMapTest {
         dublin.remove("tea");
         assertEquals(Set.of("salt"), dublin.keys());
         assertEquals(1, dublin.size());
-        assertFalse(dublin.isVacant());
+        assertFalse(dublin.isEmpty());
     }
 
     @Test
@@ -100,7 +100,7 @@ class CounterMapTest {
         madrid.join(dublin.remove("tea"));
         assertEquals(Map.of("salt", BigInteger.valueOf(-4)), madrid.value());
         madrid.join(dublin.clear());
-        assertTrue(madrid.isVacant());
+        assertTrue(madrid.isEmpty());
     }
 
     @Test

@@ -136,14 +136,14 @@ class ResettableCounterTest {
 
     @Test
     void everyStep_isInItsDelta() {
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
         for (Causal<CountStore> delta :
                 List.of(dublin.increment(), dublin.increment(5), dublin.decrement(), dublin.decrement(3))) {
             assertFalse(delta.isBottom());
             madrid.join(delta);
         }
         assertEquals(2, madrid.value());
-        assertFalse(madrid.isVacant());
+        assertFalse(madrid.isEmpty());
     }
 
     @Test
@@ -196,7 +196,7 @@ class ResettableCounterTest {
         exchange();
         madrid.compact(VersionVector.of(DUBLIN, 1));
         assertFalse(madrid.isStoreEmpty());
-        assertTrue(madrid.isVacant());
+        assertTrue(madrid.isEmpty());
         madrid.compact(VersionVector.of(DUBLIN, 1).with(MADRID, 1));
         assertTrue(madrid.isStoreEmpty());
         dublin.compact(VersionVector.empty());

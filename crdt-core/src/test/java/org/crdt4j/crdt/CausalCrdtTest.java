@@ -93,12 +93,12 @@ class CausalCrdtTest {
     }
 
     @Test
-    void object_isVacantWhileNothingIsInIt() {
-        assertTrue(set.isVacant());
+    void object_isEmptyWhileNothingIsInIt() {
+        assertTrue(set.isEmpty());
         set.add("x");
-        assertFalse(set.isVacant());
+        assertFalse(set.isEmpty());
         set.remove("x");
-        assertTrue(set.isVacant());
+        assertTrue(set.isEmpty());
     }
 
     @Test
@@ -116,10 +116,10 @@ class CausalCrdtTest {
         map.put("gone", "v");
         map.remove("gone");
         assertEquals(List.of("1:1"), visibleDots(map));
-        assertFalse(map.isVacant());
+        assertFalse(map.isEmpty());
         map.remove("kept");
         assertEquals(List.of(), visibleDots(map));
-        assertTrue(map.isVacant());
+        assertTrue(map.isEmpty());
     }
 
     @Test

@@ -124,13 +124,11 @@ class MergeableTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void emptiedMap_isVacant_andKeepsItsTombstone() {
+    void emptiedMap_isEmpty_andKeepsItsTombstone() {
         var prices = new LastWriterWinsMap<String, Integer>();
         prices.put("tea", 1);
         prices.remove("tea");
-        assertTrue(prices.isVacant());
+        assertTrue(prices.isEmpty());
         assertFalse(prices.isStoreEmpty());
-        assertFalse(prices.isEmpty());
     }
 }

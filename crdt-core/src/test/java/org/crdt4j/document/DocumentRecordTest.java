@@ -202,7 +202,7 @@ class DocumentRecordTest {
         assertTrue(refusal.getMessage().contains("tags"), refusal::getMessage);
         assertThrows(IllegalArgumentException.class, () -> dublin.write(broken));
         assertThrows(IllegalArgumentException.class, () -> dublin.write(ANN.withName(null)));
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
     }
 
     @Test
@@ -213,7 +213,7 @@ class DocumentRecordTest {
         assertThrows(IllegalArgumentException.class, () -> dublin.write(broken));
         Moods moods = new Moods(Mood.BAD, Set.of(), Collections.singletonList(null));
         assertThrows(IllegalArgumentException.class, () -> dublin.write(moods));
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
         dublin.at("log").assign(Collections.singletonList(null));
         assertThrows(IncompatibleTypeException.class, () -> dublin.read(Moods.class));
     }
@@ -382,7 +382,7 @@ class DocumentRecordTest {
         assertEquals(chain(Document.MAX_DEPTH), dublin.read(Node.class));
         String unwritten = refusal(() -> madrid.write(chain(Document.MAX_DEPTH + 1)));
         assertTrue(unwritten.contains("Node is nested deeper"), unwritten);
-        assertTrue(madrid.isVacant());
+        assertTrue(madrid.isEmpty());
         dublin.at(Collections.nCopies(Document.MAX_DEPTH, "next").toArray(String[]::new))
                 .touch(Kind.DOCUMENT);
         String unread = refusal(() -> dublin.read(Node.class));

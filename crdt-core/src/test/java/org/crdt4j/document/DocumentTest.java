@@ -89,7 +89,7 @@ class DocumentTest {
         assertEquals(Set.of(Kind.REGISTER, Kind.DOCUMENT), dublin.at("x").kinds());
         dublin.at("x").remove();
         assertEquals(Set.of(), dublin.at("x").kinds());
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
     }
 
     @Test
@@ -133,7 +133,7 @@ class DocumentTest {
         madrid.at("on").disable();
         exchange();
         assertEquals(Map.of(), dublin.value());
-        assertTrue(madrid.isVacant());
+        assertTrue(madrid.isEmpty());
     }
 
     @Test

@@ -124,9 +124,9 @@ class FieldTest {
     void update_givesItsDelta() {
         FieldObject<?, ?, ?> here = FieldObject.type(Kind.SET).create(DocumentTest.context(1));
         FieldObject<?, ?, ?> there = FieldObject.type(Kind.SET).create(DocumentTest.context(2));
-        assertTrue(here.isVacant());
+        assertTrue(here.isEmpty());
         assertTrue(there.join(here.update(set -> add(set, "x"))));
-        assertFalse(here.isVacant());
+        assertFalse(here.isEmpty());
         assertEquals(Set.of("x"), there.value());
     }
 

@@ -166,7 +166,7 @@ class LastWriterWinsMapTest {
         dublin.put("k", "a");
         dublin.clear();
         assertTrue(dublin.clear().isBottom());
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
         assertFalse(dublin.isStoreEmpty());
     }
 
@@ -300,7 +300,7 @@ class LastWriterWinsMapTest {
     void clear_isOneTimeLaterThanAllThatItRemoves() {
         dublin.put("k", "a", at(7_000));
         dublin.put("l", "b", at(8_000));
-        assertFalse(dublin.isVacant());
+        assertFalse(dublin.isEmpty());
         Causal<DotMap<String, DotFun<Stamped<String>>>> clear = dublin.clear();
         assertEquals(
                 List.of(HybridTimestamp.of(8_000, 1), HybridTimestamp.of(8_000, 1)),

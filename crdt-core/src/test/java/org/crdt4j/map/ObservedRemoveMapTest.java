@@ -176,7 +176,7 @@ class ObservedRemoveMapTest {
         madrid.remove("k");
         madrid.remove("l");
         exchange();
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
     }
 
     @Test
@@ -276,12 +276,12 @@ class ObservedRemoveMapTest {
         dublin.update("k", counter -> counter.increment(5));
         dublin.update("l", ResettableCounter::increment);
         assertTrue(dublin.containsKey("k"));
-        assertFalse(dublin.isVacant());
+        assertFalse(dublin.isEmpty());
         dublin.remove("k");
         assertFalse(dublin.isStoreEmpty());
         assertEquals(Set.of("l"), dublin.keys());
         dublin.remove("l");
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
     }
 
     @Test

@@ -165,11 +165,11 @@ class RemoveWinsSetTest {
 
     @Test
     void whatIsRememberedOfRemoves_isNothingToSee() {
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
         dublin.add("milk");
-        assertFalse(dublin.isVacant());
+        assertFalse(dublin.isEmpty());
         dublin.remove("milk");
-        assertTrue(dublin.isVacant());
+        assertTrue(dublin.isEmpty());
         assertFalse(dublin.isStoreEmpty());
     }
 

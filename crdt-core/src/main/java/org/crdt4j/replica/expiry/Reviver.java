@@ -74,7 +74,7 @@ final class Reviver {
 
         /* If the concurrent change is gone too, the application has seen it and has deleted the object. */
         boolean isConcurrent = verdict.isConcurrent();
-        boolean restores = isConcurrent && !(entry.hold(CausalCrdt::isVacant) && verdict.lacksMore(present));
+        boolean restores = isConcurrent && !(entry.hold(CausalCrdt::hasNoContent) && verdict.lacksMore(present));
         Supplier<Revival> revivals = () -> verdict.revival(entry.clock().vector(), restores);
 
         /* The notes are written first, and list the dots of the change. Trial runs find how many notes there are, and then those dots. */

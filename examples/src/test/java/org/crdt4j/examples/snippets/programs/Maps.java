@@ -56,16 +56,14 @@ public class Maps {
         // end
     }
 
-    @SuppressWarnings("deprecation") // the page warns of isEmpty()
     static void afterARemoval() {
         // snippet: maps-empty
         var prices = new LastWriterWinsMap<String, Integer>();
         prices.put("tea", 3);
         prices.remove("tea");
 
-        System.out.println(prices.isEmpty()); // prints false
-        System.out.println(prices.isVacant()); // prints true
-        System.out.println(prices.size()); // prints 0
+        System.out.println(prices.isEmpty()); // prints true
+        System.out.println(prices.isStoreEmpty()); // prints false
         // end
     }
 }
