@@ -2,6 +2,7 @@
 package org.crdt4j.released;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -26,6 +27,7 @@ import org.crdt4j.spaces.history.SpaceHistory;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.Presence;
+import org.crdt4j.spaces.sync.SpaceSync;
 import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
@@ -209,14 +211,26 @@ public final class SpacesProgram implements AnySpaces {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // it also runs with the jars of 0.3.0
     public List<String> meet(String space) {
-        Presence presence = presences.computeIfAbsent(
-                space, name -> spaces.space(name).sync().join(Map.of("row", "3")));
+        Presence presence =
+                presences.computeIfAbsent(space, name -> show(spaces.space(name).sync(), Map.of("row", "3")));
         return presence.others().stream()
                 .map(peer -> peer.user() + " " + peer.state())
                 .sorted()
                 .toList();
+    }
+
+    /* The method is named "join" in the apps of 0.3.0, which today's servers still serve. */
+    private static Presence show(SpaceSync sync, Map<String, String> state) {
+        Method show = Stream.of(SpaceSync.class.getMethods())
+                .filter(method -> method.getReturnType() == Presence.class)
+                .findAny()
+                .orElseThrow();
+        try {
+            return (Presence) show.invoke(sync, state);
+        } catch (ReflectiveOperationException failure) {
+            throw new IllegalStateException(failure);
+        }
     }
 
     @Override
