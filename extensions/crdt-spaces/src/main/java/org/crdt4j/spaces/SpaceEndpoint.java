@@ -81,7 +81,10 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         hub.accessChanged(Store.checkName(space));
     }
 
-    /** Checks the tokens and the access of all clients of this server again, for example after a logout. */
+    /**
+     * Checks the tokens and the access of all clients of this server again. After a logout, this ends the connections that the authenticator
+     * then turns away. The principal of a handshake stays as it was when its socket was opened.
+     */
     public void accessChanged() {
         hub.accessChanged();
     }

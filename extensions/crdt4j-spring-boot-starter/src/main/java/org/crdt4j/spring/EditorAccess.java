@@ -9,7 +9,8 @@ import org.crdt4j.yjs.endpoint.YRequest;
 public interface EditorAccess {
 
     /**
-     * Answers an editor that asks for a document. It may block.
+     * Answers an editor that asks for a document. It may block. A grant without {@link YGrant#validFor} ends with the login of the
+     * socket: when its token expires, and after 15 minutes at most. The page then connects again.
      *
      * @param request has the token, and in its handshake the user that the web server, or Spring Security, has authenticated
      */

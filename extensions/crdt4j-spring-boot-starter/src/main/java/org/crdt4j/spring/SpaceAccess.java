@@ -9,8 +9,8 @@ import org.crdt4j.spaces.sync.Access;
 /**
  * The bean that says what clients may do at {@code crdt4j.spaces.endpoint.path}.
  *
- * <p>With a form login, messages on the socket keep the HTTP session alive, and a logout closes the socket. With Spring Session, the page
- * needs a periodic request to stay logged in.
+ * <p>With a form login, an open socket keeps the HTTP session alive, and Tomcat closes the socket at a logout. With Spring Session, a logout
+ * takes effect within 15 minutes, and the page needs a periodic request if its session times out sooner than that.
  */
 @FunctionalInterface
 public interface SpaceAccess {
@@ -20,7 +20,8 @@ public interface SpaceAccess {
 
     /**
      * Returns who is at a client, or nothing to turn it away. By default this is the user that the web server, or Spring Security, has
-     * authenticated when the socket was opened. Override it to check the token, which is asked about again every minute.
+     * authenticated when the socket was opened. The socket is then closed when that user's token expires, and after 15 minutes at most, and
+     * the client connects again. Override this method to check the token yourself; it is asked about again every minute.
      */
     default Optional<Principal> authenticate(String token, Handshake handshake) {
         return handshake.principal();

@@ -36,6 +36,10 @@ final class Session implements QueuedSession {
     static final int GOING_AWAY = 1001;
     private static final int VIOLATION = 1008;
     private static final int FAILED = 1011;
+    private static final int RECONNECT = 1012;
+
+    /* Clients tell the kind of a reason by its beginning. With this one they connect again, and do not ask their user to log in. */
+    private static final String LOGIN_IS_DUE = "the server is closing the connection to check the login again";
 
     private static final int HELLO_BYTES = Frame.MAX_TOKEN_BYTES + 64;
     private static final int TOKEN_TICKS = 30 * EndpointSettings.TICKS_A_SECOND;
@@ -56,7 +60,7 @@ final class Session implements QueuedSession {
     final Runnable abort;
 
     private final Hub hub;
-    private final Handshake handshake;
+    private final HandshakeLogin login;
     private final SocketConnection connection;
     private final Requests requests;
 
@@ -103,7 +107,7 @@ final class Session implements QueuedSession {
 
     Session(Hub hub, Handshake handshake, SocketConnection connection) {
         this.hub = hub;
-        this.handshake = handshake;
+        this.login = new HandshakeLogin(hub, handshake);
         this.connection = connection;
         queue = SerialQueue.on(hub.spaces.threads().connections, this::repair);
         abort = queue::requestRepair;
@@ -221,7 +225,7 @@ final class Session implements QueuedSession {
     }
 
     private Optional<EndpointSettings.User> authenticate(String shown) {
-        return ApplicationCode.call(() -> hub.rules.users().authenticate(shown, handshake));
+        return ApplicationCode.call(() -> hub.rules.users().authenticate(shown, login.handshake()));
     }
 
     private void setUser(EndpointSettings.User found) {
@@ -342,6 +346,7 @@ final class Session implements QueuedSession {
 
     /** Starts the work that has become due. Thread-safe. */
     void tick(long now) {
+        endWithTheLogin();
         long deadline = tokenDueAt;
         if (deadline != 0 && now >= deadline) {
             refuse(null, new SyncReason(Kind.LOGIN_NEEDED, "the client has sent no valid token in time"));
@@ -350,6 +355,12 @@ final class Session implements QueuedSession {
         }
         delays.tick(now);
         steps.tick(now);
+    }
+
+    private void endWithTheLogin() {
+        if (login.endsTheConnection()) {
+            end(RECONNECT, LOGIN_IS_DUE);
+        }
     }
 
     /** Checks the token and the access to all spaces again. Thread-safe. */
@@ -417,6 +428,7 @@ final class Session implements QueuedSession {
 
     private void runAndServe(Runnable step) {
         try {
+            endWithTheLogin(); // the timer may be late
             if (!isOver) {
                 step.run();
                 serve();

@@ -10,21 +10,34 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP request that opened a WebSocket: what an application needs to tell who the user is. Immutable. */
 public final class Handshake {
 
     private final String path;
-    private final Map<String, String> parameters = new HashMap<>();
-    private final Map<String, String> headers = new HashMap<>();
+    private final Map<String, String> parameters;
+    private final Map<String, String> headers;
     private final @Nullable Principal principal;
+    private final Runnable onLoginRead;
+
+    private Handshake(Handshake original, Runnable onLoginRead) {
+        this.path = original.path;
+        this.parameters = original.parameters;
+        this.headers = original.headers;
+        this.principal = original.principal;
+        this.onLoginRead = onLoginRead;
+    }
 
     private Handshake(String target, Map<String, String> headers, @Nullable Principal principal) {
         int question = target.indexOf('?');
         String rawPath = question < 0 ? target : target.substring(0, question);
         this.path = decode(rawPath.startsWith("/") ? rawPath.substring(1) : rawPath);
+        this.parameters = new HashMap<>();
+        this.headers = new HashMap<>();
         this.principal = principal;
+        this.onLoginRead = () -> {};
         headers.forEach((name, value) -> this.headers.put(name.toLowerCase(Locale.ROOT), value));
         if (question >= 0) {
             for (String pair : target.substring(question + 1).replace('+', ' ').split("&", -1)) {
@@ -45,6 +58,12 @@ public final class Handshake {
         return new Handshake(target, headers, principal);
     }
 
+    /** Returns a copy that runs an action whenever its principal, a header or a cookie is read. */
+    @InternalApi
+    public Handshake onLoginRead(Runnable action) {
+        return new Handshake(this, action);
+    }
+
     /** Returns the decoded path below the endpoint, without the leading slash and the query. */
     public String path() {
         return path;
@@ -57,11 +76,13 @@ public final class Handshake {
 
     /** Returns a header. The case of the name does not matter. */
     public Optional<String> header(String name) {
+        onLoginRead.run();
         return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
     }
 
     /** Returns the value of a cookie. */
     public Optional<String> cookie(String name) {
+        onLoginRead.run();
         for (String pair : headers.getOrDefault("cookie", "").split(";", -1)) {
             String[] parts = pair.strip().split("=", 2);
             if (parts.length == 2 && parts[0].equals(name)) {
@@ -73,6 +94,7 @@ public final class Handshake {
 
     /** Returns the user that the web server has authenticated, for example by Spring Security. */
     public Optional<Principal> principal() {
+        onLoginRead.run();
         return Optional.ofNullable(principal);
     }
 

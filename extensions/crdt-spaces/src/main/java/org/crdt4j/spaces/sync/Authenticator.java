@@ -7,6 +7,10 @@ import org.crdt4j.spaces.socket.Handshake;
 /**
  * Identifies the user of a client. It is called when the client connects, and again at intervals, so a token that expires has to be renewed.
  *
+ * <p>A client renews its token on the open socket, but the handshake stays as it was. So if the authenticator reads the principal, a header or a
+ * cookie of the handshake, the server closes the socket within 5 seconds after the bearer token of the handshake has expired, and after 15
+ * minutes at most. The client connects again with a token from its supplier, and loses no change.
+ *
  * @param <U> the application's class for a user
  */
 @FunctionalInterface

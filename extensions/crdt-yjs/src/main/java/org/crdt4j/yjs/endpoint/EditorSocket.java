@@ -37,7 +37,7 @@ final class EditorSocket implements QueuedSession {
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     private final YEditors editors;
-    private final Handshake handshake;
+    private final SocketLogin login;
     private final SocketConnection connection;
     private final long openedAt;
 
@@ -57,9 +57,9 @@ final class EditorSocket implements QueuedSession {
 
     EditorSocket(YEditors editors, Handshake handshake, SocketConnection connection) {
         this.editors = editors;
-        this.handshake = handshake;
         this.connection = connection;
         this.openedAt = editors.rooms.nanoTime.getAsLong();
+        this.login = SocketLogin.of(handshake, openedAt);
         this.firstRequests = SerialQueue.on(editors.workers);
     }
 
@@ -152,8 +152,8 @@ final class EditorSocket implements QueuedSession {
         if (new ByteInput(message).octet() == Messages.SYNC) {
             single = new Single();
             return single.opening(message, takeEarly());
-        } else if (handshake.path().isEmpty() || HocuspocusSocket.asksForADocument(message)) {
-            shared = new HocuspocusSocket(editors, handshake, connection, this::execute, this::admit);
+        } else if (login.handshake().path().isEmpty() || HocuspocusSocket.asksForADocument(message)) {
+            shared = new HocuspocusSocket(editors, login, connection, this::execute, this::admit);
             for (byte[] before : takeEarly()) {
                 Task unused = shared.route(before); // there is none, since no document is open
             }
@@ -279,11 +279,11 @@ final class EditorSocket implements QueuedSession {
 
         final SerialQueue queue = SerialQueue.on(editors.workers);
         final DocumentConnection document =
-                new DocumentConnection(editors, handshake.path(), handshake, Protocol.Y_WEBSOCKET, this, queue);
+                new DocumentConnection(editors, login.handshake().path(), login, Protocol.Y_WEBSOCKET, this, queue);
 
         Task opening(byte[] request, List<byte[]> before) {
             return new Task(queue, true, () -> {
-                document.authenticate(handshake.parameter("token").orElse(""));
+                document.authenticate(login.handshake().parameter("token").orElse(""));
                 receiving(request).run();
                 before.forEach(message -> receiving(message).run());
             });

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.crdt4j.yjs.wire.ByteInput;
@@ -36,7 +35,7 @@ final class HocuspocusSocket {
     private record Early(String address, String text) {}
 
     private final YEditors editors;
-    private final Handshake handshake;
+    private final SocketLogin login;
     private final SocketConnection connection;
     private final Executor executor;
     private final Runnable admitted;
@@ -58,9 +57,9 @@ final class HocuspocusSocket {
      * @param admitted called when a document is granted
      */
     HocuspocusSocket(
-            YEditors editors, Handshake handshake, SocketConnection connection, Executor executor, Runnable admitted) {
+            YEditors editors, SocketLogin login, SocketConnection connection, Executor executor, Runnable admitted) {
         this.editors = editors;
-        this.handshake = handshake;
+        this.login = login;
         this.connection = connection;
         this.executor = executor;
         this.admitted = admitted;
@@ -238,7 +237,7 @@ final class HocuspocusSocket {
         }
 
         private String tokenOfTheAddress() {
-            return handshake.parameter("token").orElse("");
+            return login.handshake().parameter("token").orElse("");
         }
 
         private DocumentConnection openDocument() {
@@ -246,7 +245,7 @@ final class HocuspocusSocket {
             if (present == null || present.isClosed()) {
                 int end = name.indexOf('\0');
                 present = new DocumentConnection(
-                        editors, end < 0 ? name : name.substring(0, end), handshake, Protocol.HOCUSPOCUS, this, queue);
+                        editors, end < 0 ? name : name.substring(0, end), login, Protocol.HOCUSPOCUS, this, queue);
                 document = present;
             }
             return present;

@@ -6,7 +6,12 @@ import java.util.Objects;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 
-/** The answer to a {@link YRequest}: who the user is, and what the user may do with the document. Immutable. */
+/**
+ * The answer to a {@link YRequest}: who the user is, and what the user may do with the document. Immutable.
+ *
+ * <p>Without {@link #validFor}, a grant ends with the login of its socket. The server closes the socket within 5 seconds after the bearer token
+ * of the handshake has expired, and after 15 minutes at most. The provider connects again, and sends the edits that the server lacks.
+ */
 public final class YGrant {
 
     private static final YGrant NONE = none("no access to this document");
@@ -55,6 +60,9 @@ public final class YGrant {
 
     /**
      * Returns a grant that ends, as a token does. A Hocuspocus provider is asked for a new token shortly before; y-websocket has to reconnect.
+     *
+     * <p>The grant may outlast the login of its socket. But the principal of the handshake cannot renew it after that login has ended: unless the
+     * access function reads a {@linkplain YRequest#token token} that the page has sent, the provider then has to reconnect too.
      *
      * @param time how long it lasts; zero or less refuses the request
      */

@@ -10,6 +10,7 @@ public final class YRequest {
     private final String document;
     private final String token;
     private final Handshake handshake;
+    private volatile boolean isTokenRead;
 
     private YRequest(String document, String token, Handshake handshake) {
         this.document = Objects.requireNonNull(document, "document");
@@ -29,7 +30,13 @@ public final class YRequest {
 
     /** {@return the token of a Hocuspocus provider, or else the parameter {@code token} of the address; empty if there is none} */
     public String token() {
+        isTokenRead = true;
         return token;
+    }
+
+    /** Returns whether the access function has read a token, so that its answer may depend on more than the handshake. */
+    boolean hasShownAToken() {
+        return isTokenRead && !token.isEmpty();
     }
 
     /** {@return the HTTP request of the socket, with its cookies and the user that the web server has authenticated} */

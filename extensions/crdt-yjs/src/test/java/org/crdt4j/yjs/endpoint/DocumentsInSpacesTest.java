@@ -45,8 +45,10 @@ final class DocumentsInSpacesTest {
     private final List<YEditors> started = new ArrayList<>();
     private final YEditors dublin = editors(first);
 
+    /* The grants last, since some tests let time pass for as long as they wait. */
     private YEditors editors(Running process) {
-        return start(YEditors.builder(process.spaces()).access(request -> YGrant.write(request.token())));
+        return start(YEditors.builder(process.spaces())
+                .access(request -> YGrant.write(request.token()).validFor(Duration.ofDays(3_650))));
     }
 
     private YEditors start(YEditors.Builder builder) {
