@@ -64,6 +64,9 @@ interface Dialect {
     @Nullable
     Map<String, Head> append(Claim claim, List<Append> batch, long tag) throws SQLException;
 
+    /** Notes that a claim did not hold. The database may have been restored, so what is kept of it has to be read again. */
+    default void fenced() throws SQLException {}
+
     default Log readLog(String space, long after) throws SQLException {
         return read(session -> Logs.read(session, space, after));
     }

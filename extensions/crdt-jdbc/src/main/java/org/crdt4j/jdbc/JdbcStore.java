@@ -400,7 +400,13 @@ public final class JdbcStore implements Store {
             if (receiver == null && listening != null && !closed) {
                 Supplier<Dialect> ready = () -> call("listen", each -> each);
                 receiver = new Receiver(
-                        ready, listening, listening == connections, notifications, listeners, threadFailure);
+                        ready,
+                        listening,
+                        listening == connections,
+                        notifications,
+                        listeners,
+                        threadFailure,
+                        StallWatchdog.LIMIT);
                 receiver.start();
             }
         }

@@ -11,7 +11,7 @@ import org.crdt4j.spaces.store.Store;
  * Base64. Other kinds are ignored, such as {@code probe}, with which a store tests whether it hears itself.
  *
  * <p>A payload has less than 8,000 bytes, so a message goes in pieces, {@code SENDER INDEX COUNT TEXT}. PostgreSQL delivers those of one
- * transaction together and in order. Changes never travel this way, because every user of the database may listen and notify.
+ * transaction together and in order. The content of changes never travels this way.
  */
 final class Notifications {
     /** A character has at most three bytes. */
@@ -19,7 +19,10 @@ final class Notifications {
 
     private static final int MAX_MESSAGE_CHARS = 4 << 20;
 
-    private final String sender = Long.toHexString(JdbcLease.RANDOM.nextLong());
+    /** Begins the name of each sender that uses the private channel. Releases before 2.0.0 have only hexadecimal digits there. */
+    private static final String PRIVATE_SENDER = "p";
+
+    private final String sender = PRIVATE_SENDER + Long.toHexString(JdbcLease.RANDOM.nextLong());
 
     /* Only the listening thread uses these. */
     private StringBuilder received = new StringBuilder();
@@ -51,6 +54,11 @@ final class Notifications {
     private static int boundary(String message, int piece) {
         int at = Math.min(message.length(), piece * PIECE_CHARS);
         return at < message.length() && Character.isLowSurrogate(message.charAt(at)) ? at - 1 : at;
+    }
+
+    /** Returns whether a piece on the public channel is the copy of one on the private channel. */
+    static boolean isCopy(String payload) {
+        return payload.startsWith(PRIVATE_SENDER);
     }
 
     /** Takes a piece. Those of this store are left out, since its listeners were told directly. */

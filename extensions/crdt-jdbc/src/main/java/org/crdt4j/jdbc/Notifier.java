@@ -2,11 +2,8 @@
 package org.crdt4j.jdbc;
 
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends notifications to the other processes, always in a transaction that writes nothing. NOTIFY holds one lock of the whole server until
@@ -14,41 +11,35 @@ import org.jspecify.annotations.Nullable;
  */
 final class Notifier {
     /**
-     * Takes the channel and the pieces of a message, and returns how many pieces it has sent. It sends none while the queue is half full,
-     * which leaves room for other applications. Asking for the usage also frees the part of the queue that all listeners have read.
+     * Takes the {@link #parametersOf parameters} of a message, and returns how many pieces it has sent. It sends none while the queue is half
+     * full, which leaves room for other applications. Asking for the usage also frees the part of the queue that all listeners have read.
+     * The statement itself looks for older releases, so a process that has just started misses nothing.
      */
     static final String NOTIFY = """
-            select count(pg_notify(?, piece)) from unnest((select ?::text[])) piece
+            select count(pg_notify(channel, piece))
+            from (select ?::text union all select ?::text where {older}) channels (channel), unnest((select ?::text[])) piece
             where (select set_config('synchronous_commit', 'off', true) <> '' and pg_notification_queue_usage() < 0.5)
-            """;
+            """.replace("{older}", Channels.OLDER_RELEASE_RUNS);
 
     private final Connections connections;
+    private final Channels channels;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private volatile @Nullable String channel;
     private volatile boolean isWorking;
 
-    Notifier(Connections connections) {
+    Notifier(Connections connections, Channels channels) {
         this.connections = connections;
+        this.channels = channels;
     }
 
-    /** Returns the channel of these tables, as an identifier. Channels belong to a database, which may have a store in each schema. */
-    String channel() throws SQLException {
-        String known = channel;
-        if (known == null) {
-            String schema = connections.use(
-                    false,
-                    session -> session.text(
-                            "select relnamespace::regnamespace::text from pg_class where oid = 'crdt_store'::regclass"));
-            UUID hash = UUID.nameUUIDFromBytes(schema.getBytes(StandardCharsets.UTF_8));
-            known = "crdt4j_" + Long.toHexString(hash.getLeastSignificantBits());
-            channel = known;
-        }
-        return known;
+    /** Returns the parameters of {@link #NOTIFY} for the pieces of a message. */
+    Object[] parametersOf(String[] pieces) throws SQLException {
+        Channels.Names names = channels.names();
+        return new Object[] {names.ofPrivate(), names.ofPublic(), pieces};
     }
 
     /** Sends a message, unless the queue is half full. */
     void send(String[] pieces) throws SQLException {
-        Object[] values = {channel(), pieces};
+        Object[] values = parametersOf(pieces);
         sent(connections
                 .send(Session.sizeOf(values), session -> session.query(NOTIFY, row -> row.getLong(1), values))
                 .get(0));

@@ -247,7 +247,7 @@ final class PostgresTest {
                 value(
                         url,
                         "select count(*) from (select 1 from crdt_change union all select 1 from crdt_snapshot"
-                                + " union all select 1 from crdt_mark) kept"));
+                                + " union all select 1 from crdt_mark where space <> '') kept"));
     }
 
     @Test
