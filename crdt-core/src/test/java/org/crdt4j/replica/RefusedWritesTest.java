@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import static org.crdt4j.testing.SmallValues.TOO_LONG;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +23,7 @@ import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.released.ReplicaProgram;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.RefusalNotice;
+import org.crdt4j.testing.SmallValues;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,15 +32,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 /** A writer learns that a peer refuses its changes, whichever way they travel. */
 class RefusedWritesTest {
 
-    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-
-    private Instant serverTime = START;
-    private final Replica server =
-            Replica.builder("server").id(ReplicaId.of(1)).time(() -> serverTime).open();
-    private final Replica client = SmallMessages.of(Replica.builder("client"))
-            .id(ReplicaId.of(2))
-            .time(() -> START.plusSeconds(120))
+    private final Replica server = Replica.builder("server")
+            .id(ReplicaId.of(1))
+            .codec(SmallValues.CODEC)
             .open();
+    private final Replica client =
+            SmallMessages.of(Replica.builder("client")).id(ReplicaId.of(2)).open();
     private final List<Refusal> told = new ArrayList<>();
 
     @BeforeEach
@@ -51,12 +49,12 @@ class RefusedWritesTest {
         Talk.deliver(client, server, client.digest());
     }
 
-    private void assertToldOfTheClock(String object) {
+    private void assertToldOfTheLimit(String object) {
         assertEquals(
                 List.of(object), told.stream().map(Refusal::object).distinct().toList());
         LimitExceededException reason =
                 assertInstanceOf(LimitExceededException.class, told.get(0).reason());
-        assertTrue(reason.isAboutClocks());
+        assertTrue(reason.getMessage().contains("maxValueBytes = 200"), reason::getMessage);
         assertTrue(
                 reason.getMessage().startsWith("replica 1 refuses this replica's changes of '" + object + "'"),
                 reason::getMessage);
@@ -65,24 +63,24 @@ class RefusedWritesTest {
 
     @Test
     void exchange_tellsTheWriter_onceForEachChange() {
-        client.register("title").assign("hello");
+        client.register("title").assign(TOO_LONG);
         exchange();
-        assertToldOfTheClock("title");
+        assertToldOfTheLimit("title");
         exchange();
         assertEquals(1, told.size());
-        client.register("title").assign("again");
+        client.register("title").assign(TOO_LONG + "again");
         exchange();
         assertEquals(2, told.size());
     }
 
     @Test
     void deltasInBothDirections_tellTheWriter_untilTheChangeIsAccepted() {
-        client.register("title").assign("hello");
+        client.register("title").assign(TOO_LONG);
         client.counter("sold").increment();
         Talk.exchange(client, server);
-        assertToldOfTheClock("title");
+        assertToldOfTheLimit("title");
 
-        serverTime = START.plusSeconds(120);
+        client.register("title").assign("hello");
         Talk.exchange(client, server);
         assertEquals(Optional.of("hello"), server.register("title").value());
         assertTrue(server.deltasSince(client.version()).stream()
@@ -94,18 +92,18 @@ class RefusedWritesTest {
         byte[] push = Talk.push(
                 client,
                 replica -> replica.update(tx -> {
-                    tx.register("title").assign("hello");
+                    tx.register("title").assign(TOO_LONG);
                     tx.counter("sold").increment();
                 }));
         assertThrows(LimitExceededException.class, () -> server.receive(push));
         server.deltasSince(client.version()).forEach(client::receive);
-        assertToldOfTheClock("title");
+        assertToldOfTheLimit("title");
     }
 
     @Test
     void files_tellImporterAndWriter_alsoOfAnObjectInPieces(@TempDir Path directory) {
         for (int key = 0; key < 50; key++) {
-            client.map("prices").put(key, key);
+            client.map("prices").put(key, TOO_LONG);
         }
         Path file = directory.resolve("export");
         client.exportTo(file);
@@ -114,13 +112,13 @@ class RefusedWritesTest {
                 server.importFrom(file).stream().map(Refusal::object).toList());
         server.exportTo(file);
         assertEquals(List.of(), client.importFrom(file));
-        assertToldOfTheClock("prices");
+        assertToldOfTheLimit("prices");
     }
 
     @Test
     void otherWriters_areNeitherToldNorDelayed() {
-        client.register("title").assign("hello");
-        Replica right = Replica.builder("right").time(() -> START).open();
+        client.register("title").assign(TOO_LONG);
+        Replica right = Replica.builder("right").open();
         for (int round = 1; round <= 40; round++) {
             exchange();
             right.counter("sold").increment();
@@ -159,7 +157,7 @@ class RefusedWritesTest {
     }
 
     private byte[] notice() {
-        client.register("title").assign("hello");
+        client.register("title").assign(TOO_LONG);
         return Talk.replies(server, client.deltasSince(server.version()).get(0)).get(0);
     }
 

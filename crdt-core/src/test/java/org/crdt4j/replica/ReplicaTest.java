@@ -27,6 +27,7 @@ import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.set.AddWinsSet;
+import org.crdt4j.testing.SmallValues;
 import org.junit.jupiter.api.Test;
 
 /** What two replicas say to each other, and what comes of it. */
@@ -311,14 +312,12 @@ class ReplicaTest {
         });
         assertEquals(large.version(), us.version());
 
-        Replica ahead = Replica.builder("ahead")
-                .time(() -> Instant.parse("2999-01-01T00:00:00Z"))
-                .open();
+        Replica writer = Replica.builder("writer").open();
         List<Refusal> told = new ArrayList<>();
-        ahead.onRefusedByPeer(told::add);
-        ahead.trim();
-        ahead.register("title").assign("soon");
-        Talk.among(ahead, us);
+        writer.onRefusedByPeer(told::add);
+        writer.trim();
+        writer.register("title").assign(SmallValues.TOO_LONG);
+        Talk.among(writer, Replica.builder("strict").codec(SmallValues.CODEC).open());
         assertEquals("title", told.get(0).object());
     }
 

@@ -11,7 +11,6 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
-import org.crdt4j.error.LimitExceededException;
 import org.junit.jupiter.api.Test;
 
 /** The shortcuts of small updates and their pushes change no result. */
@@ -89,14 +88,14 @@ class SmallUpdatesTest {
     }
 
     @Test
-    void pushFromTheFuture_isRefused_evenIfItsValueIsUnknown() {
+    void pushFromTheFuture_isKept_ifItsValueIsUnknown() {
         Replica ahead = replica("ahead", 3)
                 .codec(CODEC)
                 .time(() -> Instant.ofEpochSecond(86_400))
                 .open();
         Replica plain = replica("plain", 4).open();
         byte[] push = Talk.push(ahead, replica -> replica.register("x").assign(new Touchy()));
-        assertThrows(LimitExceededException.class, () -> plain.receive(push));
-        assertEquals(VersionVector.empty(), plain.version());
+        plain.receive(push);
+        assertEquals(ahead.version(), plain.version());
     }
 }

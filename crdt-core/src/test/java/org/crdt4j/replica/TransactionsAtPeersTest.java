@@ -21,6 +21,7 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.set.AddWinsSet;
+import org.crdt4j.testing.SmallValues;
 import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -207,13 +208,13 @@ final class TransactionsAtPeersTest {
 
     @Test
     void peerThatRefusesOneObject_refusesAWholePush_butShowsTheOthersWhenItCatchesUp() throws InterruptedException {
-        Instant ahead = now.plusSeconds(300);
-        Replica writer = open(Replica.builder("fast").time(() -> ahead));
-        Replica peer = open("peer");
+        Replica writer = open("writer");
+        InMemoryStorage disk = new InMemoryStorage();
+        Replica peer = open(Replica.builder("peer").storage(disk).codec(SmallValues.CODEC));
         List<byte[]> pushes = pushesOf(writer);
         writer.update(tx -> {
             tx.counter("stock").decrement();
-            tx.map("orders").put("o-17", "tea");
+            tx.map("orders").put("o-17", SmallValues.TOO_LONG);
         });
         ReadToken token = writer.readToken();
 
@@ -225,11 +226,12 @@ final class TransactionsAtPeersTest {
         assertEquals(Map.of(), peer.map("orders").snapshot());
         assertFalse(peer.await(token, Duration.ZERO));
 
-        now = ahead;
-        writer.deltasSince(peer.version()).forEach(peer::receive);
-        assertTrue(peer.await(token, Duration.ZERO));
-        assertEquals(Map.of("o-17", "tea"), peer.map("orders").snapshot());
-        assertEquals(-1, peer.counter("stock").value());
+        peer.close();
+        Replica raised = open(Replica.builder("peer").storage(disk));
+        writer.deltasSince(raised.version()).forEach(raised::receive);
+        assertTrue(raised.await(token, Duration.ZERO));
+        assertEquals(Map.of("o-17", SmallValues.TOO_LONG), raised.map("orders").snapshot());
+        assertEquals(-1, raised.counter("stock").value());
     }
 
     @Test

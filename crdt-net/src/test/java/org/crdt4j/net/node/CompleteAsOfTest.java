@@ -25,6 +25,7 @@ import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.testing.CapturedLog;
+import org.crdt4j.testing.SmallValues;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,14 +167,16 @@ final class CompleteAsOfTest extends LiveNodes {
 
     @Test
     void refusedChangeOfAnUnlistedMember_holdsTheTimeBack() {
-        GossipNode eu = node("eu");
-        Instant ahead = now.plusSeconds(600);
-        Replica fast = Replica.builder("us").time((InstantSource) () -> ahead).open();
-        fast.map("orders").put("o-17", 1);
-        GossipNode us = start(builder(fast), eu);
+        GossipNode eu = start(builder(Replica.builder("eu")
+                .codec(SmallValues.CODEC)
+                .time((InstantSource) () -> now)
+                .open()));
+        Replica writer = Replica.builder("us").time((InstantSource) () -> now).open();
+        writer.map("orders").put("o-17", SmallValues.TOO_LONG);
+        GossipNode us = start(builder(writer), eu);
         await(() -> us.hasData() && eu.peers().size() == 1);
         assertEquals(Instant.EPOCH, eu.completeAsOf(List.of("eu"), SHORT));
-        pass(600);
+        writer.map("orders").put("o-17", "tea");
         assertEquals(now, eu.completeAsOf(List.of("eu"), TIMEOUT));
         assertEquals(Set.of("o-17"), eu.replica().map("orders").snapshot().keySet());
     }

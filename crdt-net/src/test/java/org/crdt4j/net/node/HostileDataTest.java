@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -211,17 +210,6 @@ final class HostileDataTest extends LiveNodes {
             // The declared number of rows, of which none follows.
             out.writeCount(Integer.MAX_VALUE);
         }));
-    }
-
-    @Test
-    void timeFarAhead_isRefused() throws Exception {
-        Replica attacker = Replica.builder("attacker")
-                .id(FORGED)
-                .time(() -> Instant.now().plus(Duration.ofDays(3650)))
-                .open();
-        refused(
-                RejectReason.LIMIT_EXCEEDED,
-                pushOf(attacker, replica -> replica.register("poison").assign("forever")));
     }
 
     /** A class that only the attacker has registered. */

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -29,6 +28,7 @@ import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.CapturedLog;
+import org.crdt4j.testing.SmallValues;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -113,7 +113,7 @@ final class OperatorLogTest {
     }
 
     @Test
-    void changeOfAClockThatIsAhead_isLoggedOnceAndTheRestIsTaken() throws Exception {
+    void changeOfAClockThatIsAhead_isTakenAndLogged() throws Exception {
         try (CapturedLog log = new CapturedLog();
                 Replica ahead = Replica.builder("ahead")
                         .time(() -> Instant.now().plus(Duration.ofHours(1)))
@@ -122,37 +122,30 @@ final class OperatorLogTest {
             ahead.register("price").assign(1);
             ahead.register("name").assign("x");
             ahead.counter("stock").increment(5);
-            CountDownLatch taken = new CountDownLatch(1);
-            right.counter("stock").onChange(change -> taken.countDown());
             try (GossipNode one = node(ahead).start();
                     GossipNode other = node(right, one.address().toString()).start()) {
                 assertTrue(other.awaitPeers(1, Duration.ofMinutes(2)));
-                assertTrue(log.await("right: the clocks"), log::toString);
-                assertTrue(taken.await(2, TimeUnit.MINUTES), "the stock has nothing to do with a clock");
-                assertTrue(
-                        log.await("ahead: replica " + right.id() + " refuses this replica's changes"), log::toString);
+                assertTrue(right.await(ahead.readToken(), Duration.ofMinutes(2)));
+                assertEquals(
+                        ahead.register("price").value(), right.register("price").value());
+                assertTrue(log.await("Set the wrong clock right"), log::toString);
             }
-            assertEquals(
-                    1,
-                    log.with("right: the clocks of this node and of ahead at").size(),
-                    log::toString);
         }
     }
 
     @Test
     void writerWhosePushIsRefused_isTold() throws Exception {
-        try (Replica ahead = Replica.builder("ahead")
-                        .time(() -> Instant.now().plus(Duration.ofMinutes(10)))
-                        .open();
-                Replica right = Replica.builder("right").open();
-                GossipNode one = node(ahead).start();
+        try (Replica writer = Replica.builder("writer").open();
+                Replica right =
+                        Replica.builder("right").codec(SmallValues.CODEC).open();
+                GossipNode one = node(writer).start();
                 GossipNode other = node(right, one.address().toString()).start()) {
             CompletableFuture<Refusal> told = new CompletableFuture<>();
-            ahead.onRefusedByPeer(told::complete);
+            writer.onRefusedByPeer(told::complete);
             assertTrue(other.awaitPeers(1, Duration.ofMinutes(2)));
-            ahead.counter("stock").increment();
-            assertTrue(right.await(ahead.readToken(), Duration.ofMinutes(2)));
-            ahead.register("price").assign(1);
+            writer.counter("stock").increment();
+            assertTrue(right.await(writer.readToken(), Duration.ofMinutes(2)));
+            writer.register("price").assign(SmallValues.TOO_LONG);
             assertEquals("price", told.get(2, TimeUnit.MINUTES).object());
         }
     }

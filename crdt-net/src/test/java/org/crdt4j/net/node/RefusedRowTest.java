@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.time.Instant;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Limits;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** An object that other replicas refuse, on virtual time: in this case because the clock of its replica is an hour ahead. */
+/** An object that other replicas refuse, on virtual time: in this case because they allow only smaller values than its replica. */
 final class RefusedRowTest {
     private static final long EPOCH_MILLIS = 1_700_000_000_000L;
     private static final int BYTES = 10_000;
@@ -17,10 +19,11 @@ final class RefusedRowTest {
     private final SimulatedCluster<Participant.Real> cluster = new SimulatedCluster<>(1, this::participant);
 
     private Participant.Real participant(int port) {
-        long ahead = port == 1 ? Duration.ofHours(1).toMillis() : 0;
+        Limits limits = port == 1 ? Limits.defaults() : Limits.defaults().withMaxValueBytes(BYTES / 2);
         return new Participant.Real(Replica.builder("site-" + port)
                 .id(ReplicaId.of(port))
-                .time(() -> Instant.ofEpochMilli(EPOCH_MILLIS + cluster.now / 1_000_000 + ahead))
+                .time(() -> Instant.ofEpochMilli(EPOCH_MILLIS + cluster.now / 1_000_000))
+                .codec(Codec.builder().limits(limits).build())
                 .ticker(() -> cluster.now)
                 .open());
     }
@@ -32,15 +35,15 @@ final class RefusedRowTest {
 
     @Test
     void refusedObject_isSentEverMoreRarelyAndHoldsUpNoOther() {
-        SimulatedNode<Participant.Real> ahead = cluster.add(1);
-        ahead.replica.replica().register("text").assign("x".repeat(BYTES));
-        ahead.replica.replica().counter("before").increment();
+        SimulatedNode<Participant.Real> writer = cluster.add(1);
+        writer.replica.replica().register("text").assign("x".repeat(BYTES));
+        writer.replica.replica().counter("before").increment();
         cluster.add(2, 1);
         cluster.add(3, 1);
         assertTrue(cluster.runUntil(() -> isEverywhere("before", 1), Duration.ofSeconds(30)), "before");
         for (int i = 1; i <= 10; i++) {
             long value = i;
-            ahead.replica.replica().counter("after").increment();
+            writer.replica.replica().counter("after").increment();
             assertTrue(cluster.runUntil(() -> isEverywhere("after", value), Duration.ofSeconds(1)), "after " + i);
         }
         cluster.run(Duration.ofSeconds(60));
@@ -59,14 +62,14 @@ final class RefusedRowTest {
 
     @Test
     void refusedObject_isSentRarelyThoughItsReplicaKeepsWriting() {
-        SimulatedNode<Participant.Real> ahead = cluster.add(1);
-        ahead.replica.replica().register("text").assign("x".repeat(BYTES));
+        SimulatedNode<Participant.Real> writer = cluster.add(1);
+        writer.replica.replica().register("text").assign("x".repeat(BYTES));
         cluster.add(2, 1);
         cluster.add(3, 1);
         cluster.run(Duration.ofSeconds(60));
         long before = cluster.bytes;
         for (int i = 0; i < 600; i++) {
-            ahead.replica.replica().counter("after").increment();
+            writer.replica.replica().counter("after").increment();
             cluster.run(Duration.ofMillis(100));
         }
         long times = (cluster.bytes - before) / BYTES;

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.testing.SmallValues;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,12 +48,11 @@ class TransportsTest {
 
     @Test
     void refusedChange_isReportedToItsWriter() throws Throwable {
-        try (Replica client = Replica.builder("client")
-                        .time(() -> Instant.now().plusSeconds(600))
-                        .open();
-                Replica server = Replica.builder("server").open()) {
+        try (Replica client = Replica.builder("client").open();
+                Replica server =
+                        Replica.builder("server").codec(SmallValues.CODEC).open()) {
             client.onRefusedByPeer(refusal -> System.out.println("not saved: " + refusal.object()));
-            client.register("title").assign("hello");
+            client.register("title").assign(SmallValues.TOO_LONG);
             assertEquals(
                     List.of("not saved: title"),
                     Printed.by(() -> exchange(client, message -> answer(server, message))));

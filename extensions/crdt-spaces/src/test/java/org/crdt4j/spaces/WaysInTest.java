@@ -5,7 +5,6 @@ import static org.crdt4j.spaces.MutatorCall.NOW;
 import static org.crdt4j.spaces.MutatorCall.OBJECT;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.time.InstantSource;
@@ -126,13 +125,9 @@ final class WaysInTest {
                     builder(1).storage(writer.storage.afterCrash()).open()) {
                 assertEquals(shown, each.valueIn(restarted), "the value after a crash");
             }
-            if (each.hasFutureTime() && !isRefused && each.way != WayIn.OPERATION) {
-                assertFalse(log.with("'" + OBJECT + "'", each.odd.toString()).isEmpty(), "the writer warns");
-            } else {
-                assertEquals(List.of(), log.with("maxSkew"));
-                writer.replica.deltasSince(peer.version()).forEach(peer::receive);
-                assertEquals(shown, each.valueIn(peer), "the value at a peer");
-            }
+            assertEquals(List.of(), log.with("maxSkew"));
+            writer.replica.deltasSince(peer.version()).forEach(peer::receive);
+            assertEquals(shown, each.valueIn(peer), "the value at a peer");
         }
     }
 

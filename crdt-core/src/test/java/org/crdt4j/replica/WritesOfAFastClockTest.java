@@ -16,8 +16,8 @@ import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.junit.jupiter.api.Test;
 
-/** A replica that has written while its clock was ahead gets through to the others as soon as the clock is right. */
-class ClockCorrectionTest {
+/** Peers accept what a replica writes while its clock is ahead, and no write is made again when that clock is set right. */
+class WritesOfAFastClockTest {
 
     private static final long DAY = Duration.ofDays(1).toMillis();
 
@@ -80,11 +80,10 @@ class ClockCorrectionTest {
     }
 
     @Test
-    void writesOfEachType_getThroughWhenTheClockIsRight() {
+    void writesOfEachType_getThroughAtOnce() {
         write(fast);
         Talk.among(fast, right);
-        assertEquals(1, right.counter("counter").value(), "what has no time gets through at once");
-        assertEquals(Map.of(), right.map("map").snapshot());
+        assertWritten(right);
         setRight();
         Talk.among(fast, right);
         assertWritten(fast);
@@ -160,7 +159,7 @@ class ClockCorrectionTest {
     }
 
     @Test
-    void writesOfReplicaThatNeverReturns_getThroughWhenItIsRetired() {
+    void writesOfReplicaThatNeverReturns_getThroughWithoutItsRetirement() {
         Replica other = Replica.builder("other")
                 .id(ReplicaId.of(3))
                 .time(() -> Instant.ofEpochMilli(now + ahead))
@@ -168,9 +167,6 @@ class ClockCorrectionTest {
         write(fast);
         Talk.among(fast, other);
         setRight();
-        Talk.among(other, right);
-        assertEquals(Map.of(), right.map("map").snapshot());
-        other.retire(fast.id());
         Talk.among(other, right);
         assertWritten(right);
         assertWritten(other);
@@ -186,16 +182,16 @@ class ClockCorrectionTest {
     }
 
     @Test
-    void manyWrites_getSeveralEvents() {
+    void clockThatIsSetRight_makesNoEvent() {
         ReplicatedMap<Integer, Integer> map = fast.map("map");
-        for (int key = 0; key < 10_000; key++) {
+        for (int key = 0; key < 100; key++) {
             map.put(key, key);
         }
         setRight();
         Talk.among(fast, right);
         assertEquals(map.snapshot(), right.map("map").snapshot());
         assertSame(fast, right);
-        assertTrue(fast.stats().localEvents() < 10_010);
+        assertEquals(100, fast.stats().localEvents());
     }
 
     private static ReplicatedOperations<
