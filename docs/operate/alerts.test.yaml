@@ -64,6 +64,33 @@ tests:
         eval_time: 65m
         exp_samples: []
 
+  - name: A peer whose times are ahead is named from its first such write on.
+    interval: 1m
+    input_series:
+      - series: 'crdt4j_replica_objects{replica="eu"}'
+        values: 5x180
+      - series: 'crdt4j_replica_times_lead_seconds{replica="eu",writer="c43a",peer="us"}'
+        values: _x5 86400x59 0x4
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 64m
+        exp_samples:
+          - { labels: '{alertname="Crdt4jTimesAhead"}', value: 1 }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples: []
+    alert_rule_test:
+      - alertname: Crdt4jTimesAhead
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { severity: warning, replica: eu, writer: c43a, peer: us }
+            exp_annotations:
+              summary: The times of us are 1d 0h 0m 0s ahead of the clock of eu.
+              description: Compare both clocks with a time server, and correct the wrong one.
+
   - name: One divergence or late change is reported for an hour.
     interval: 1m
     input_series:

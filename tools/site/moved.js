@@ -28,6 +28,9 @@ export const MOVED_SECTIONS = {
   'docs/internals/mechanisms.html': {
     'four-hard-mechanisms': 'docs/internals/mechanisms.html#hard-mechanisms',
   },
+  'docs/operate/production.html': {
+    'a-clock-that-is-behind': 'docs/operate/production.html#clocks',
+  },
   'docs/reference/performance.html': {
     'the-heap-of-elements-and-small-objects': 'docs/reference/performance.html#memory-and-snapshots',
     'an-object': 'docs/reference/performance.html#memory-and-snapshots',

@@ -15,7 +15,7 @@ public interface Timed {
     HybridTimestamp time();
 
     /**
-     * Returns the same content with no time later than a given one, for writes whose time peers refuse.
+     * Returns the same content with no time later than a given one, for writes whose time a server refuses.
      *
      * @param latest the latest permitted time
      * @return the same content with adjusted times

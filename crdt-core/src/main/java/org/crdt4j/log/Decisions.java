@@ -130,7 +130,8 @@ final class Decisions {
         return select(watermark, true, true);
     }
 
-    private List<Reservation> select(HybridTimestamp watermark, boolean before, boolean onlyRejected) {
+    /** Returns the reservations before a time or the other ones, all or only the rejected, in order. */
+    List<Reservation> select(HybridTimestamp watermark, boolean before, boolean onlyRejected) {
         List<Reservation> selected = new ArrayList<>();
         DecisionTree.forEach(rows, watermark, before, onlyRejected, row -> {
             if (row.event().item() < 0) {

@@ -28,6 +28,7 @@ public record RefusalNotice(ReplicaId by, String object, VersionVector events, K
 
     /** The refusals that a writer has to act on. Replicas resolve those about identities themselves. */
     public enum Kind {
+        /** Only the release 1.4.0 and earlier ones refuse the times of a peer. */
         CLOCKS(1),
         LIMIT(2),
         INCOMPATIBLE(3),
@@ -41,8 +42,8 @@ public record RefusalNotice(ReplicaId by, String object, VersionVector events, K
 
         /** Returns the kind of a refusal; empty if writers need not know of it. */
         public static Optional<Kind> of(CrdtException refusal) {
-            if (refusal instanceof LimitExceededException limit) {
-                return Optional.of(limit.isAboutClocks() ? CLOCKS : LIMIT);
+            if (refusal instanceof LimitExceededException) {
+                return Optional.of(LIMIT);
             } else if (refusal instanceof IncompatibleTypeException) {
                 return Optional.of(INCOMPATIBLE);
             }

@@ -155,11 +155,6 @@ public final class Retirements {
         return !byAuthor.isEmpty() && finalOnes(replica).findAny().isPresent();
     }
 
-    /** Whether a replica was finally retired by any incarnation of another one. */
-    public boolean isBy(ReplicaId replica, ReplicaId by) {
-        return finalOnes(replica).anyMatch(each -> each.by.id() == by.id());
-    }
-
     /** Returns the last event of a replica that its latest retirement covers, 0 if it was not retired. */
     long last(ReplicaId replica) {
         long last = 0;

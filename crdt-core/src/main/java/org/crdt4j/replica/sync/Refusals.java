@@ -7,7 +7,7 @@ import org.crdt4j.internal.SplitMix;
 import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaCounters;
 
-/** Backs off from requesting content that is refused each time, such as the writes of a replica whose clock is ahead. Guarded by the replica's lock. */
+/** Backs off from requesting content that is refused each time, such as a value beyond the limits of this replica. Guarded by the replica's lock. */
 public final class Refusals {
 
     /* counted in digests */

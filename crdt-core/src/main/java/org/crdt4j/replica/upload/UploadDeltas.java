@@ -16,7 +16,6 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.store.FutureTimes;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.sync.DeltaSource;

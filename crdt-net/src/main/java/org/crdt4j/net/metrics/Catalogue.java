@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.node.NodeStats;
@@ -182,7 +183,8 @@ final class Catalogue {
                 figure.meter, () -> figure.value.applyAsLong(node.replica().stats())));
         LISTENERS.forEach(figure -> metrics.add(
                 figure.meter, () -> figure.value.applyAsLong(node.replica().listenerCalls())));
-        AwaitedMeters.bind(node.replica(), metrics);
+        bindAwaited(node, metrics);
+        bindAhead(node, metrics);
         metrics.add(
                 new Meter(
                         "crdt4j.replica.compaction.late",
@@ -246,6 +248,54 @@ final class Catalogue {
                             Map.of("reason", lower(reason))),
                     () -> node.stats().rejectedBy().getOrDefault(reason, 0L));
         }
+    }
+
+    private static void bindAwaited(GossipNode node, CrdtMetrics metrics) {
+        PeerMeters awaited = new PeerMeters(
+                metrics,
+                () -> node.replica().compaction().waitsFor(),
+                id -> new Meter(
+                        "crdt4j.replica.compaction.silence",
+                        GAUGE,
+                        "seconds",
+                        "how long a replica that holds up compaction has been silent; 0 once it does not",
+                        Map.of("awaited", id.toString())));
+        metrics.add(
+                new Meter(
+                        "crdt4j.replica.compaction.awaited",
+                        GAUGE,
+                        "replicas",
+                        "replicas that hold up compaction",
+                        Map.of()),
+                awaited::count);
+    }
+
+    private static void bindAhead(GossipNode node, CrdtMetrics metrics) {
+        PeerMeters ahead = new PeerMeters(
+                metrics,
+                node.replica()::writersAhead,
+                id -> new Meter(
+                        "crdt4j.replica.times.lead",
+                        GAUGE,
+                        "seconds",
+                        "how far the last such write of a replica was ahead; 0 an hour after it",
+                        Map.of("writer", id.toString(), "peer", nameOf(id, node))));
+        metrics.add(
+                new Meter(
+                        "crdt4j.replica.times.ahead",
+                        GAUGE,
+                        "replicas",
+                        "replicas whose writes have arrived in the last hour with a time more than maxSkew ahead",
+                        Map.of()),
+                ahead::count);
+    }
+
+    private static String nameOf(ReplicaId id, GossipNode node) {
+        return node.members().stream()
+                .filter(member -> member.id().id() == id.id())
+                .map(member -> member.name())
+                .findFirst()
+                .orElse(id.toString());
     }
 
     private static String lower(Enum<?> constant) {

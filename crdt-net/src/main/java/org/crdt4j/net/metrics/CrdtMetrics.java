@@ -24,8 +24,8 @@ public interface CrdtMetrics {
     void add(Meter meter, LongSupplier value);
 
     /**
-     * Adds all meters of a node and its replica, once each. Afterwards they cost nothing except when a value is read. The meter
-     * that names a replica which holds up compaction is added later, while {@code crdt4j.replica.compaction.awaited} is read.
+     * Adds all meters of a node and its replica, once each. Afterwards they cost nothing except when a value is read. A meter
+     * that names another replica is added later, while {@code crdt4j.replica.compaction.awaited} or {@code crdt4j.replica.times.ahead} is read.
      *
      * @param metrics receives them
      */

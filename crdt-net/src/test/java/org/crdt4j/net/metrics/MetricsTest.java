@@ -14,6 +14,7 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +89,29 @@ class MetricsTest {
         for (Map.Entry<Meter, LongSupplier> meter : meters().entrySet()) {
             assertTrue(meter.getValue().getAsLong() >= 0, () -> meter.getKey().name());
             assertFalse(meter.getKey().description().isEmpty());
+        }
+    }
+
+    @Test
+    void peerWhoseTimesAreAhead_getsAMeterWithItsName() throws Exception {
+        var registry = new SimpleMeterRegistry();
+        MicrometerMetrics.bind(node, registry);
+        assertEquals(0, registry.get("crdt4j.replica.times.ahead").gauge().value());
+        try (Replica fast = Replica.builder("fast")
+                        .time(() -> Instant.now().plus(Duration.ofDays(1)))
+                        .open();
+                GossipNode third = GossipNode.builder(fast)
+                        .listen("127.0.0.1", 0)
+                        .seeds(node.address().toString())
+                        .start()) {
+            Await.until("it is a member", () -> node.members().size() == 3 && third.hasData());
+            fast.register("title").assign("tomorrow");
+            assertTrue(eu.await(fast.version(), Duration.ofMinutes(2)));
+
+            assertEquals(1, registry.get("crdt4j.replica.times.ahead").gauge().value());
+            var lead = registry.get("crdt4j.replica.times.lead")
+                    .tags("peer", "fast", "writer", fast.id().toString());
+            assertEquals(86_400, lead.gauge().value(), 600);
         }
     }
 

@@ -128,7 +128,7 @@ final class OperatorLogTest {
                 assertTrue(right.await(ahead.readToken(), Duration.ofMinutes(2)));
                 assertEquals(
                         ahead.register("price").value(), right.register("price").value());
-                assertTrue(log.await("Set the wrong clock right"), log::toString);
+                assertTrue(log.await("the times of replica " + ahead.id() + " are ahead"), log::toString);
             }
         }
     }

@@ -9,6 +9,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +41,7 @@ final class AlertRulesTest {
     private static final Set<String> OF_TARGETS = Set.of("job", "namespace", "instance");
 
     /* The values of these labels are names and IDs of replicas. */
-    private static final Set<String> WITH_ANY_VALUE = Set.of("replica", "id", "awaited");
+    private static final Set<String> WITH_ANY_VALUE = Set.of("replica", "id", "awaited", "writer", "peer");
 
     /* This has the values of each label of each series. */
     private static final Map<String, Map<String, Set<String>>> SCRAPED = new HashMap<>();
@@ -53,12 +54,16 @@ final class AlertRulesTest {
                         .time(() -> Instant.now().plusNanos(skipped.get()))
                         .ticker(() -> System.nanoTime() + skipped.get())
                         .open();
-                Replica us = Replica.builder("us").open();
+                Replica us = Replica.builder("us")
+                        .time(() -> Instant.now().plus(Duration.ofDays(365)))
+                        .open();
                 GossipNode node = GossipNode.builder(eu).start()) {
             eu.compact();
             MicrometerMetrics.bind(node, registry);
             us.counter("visits").increment();
+            us.register("title").assign("ahead");
             us.deltasSince(eu.version()).forEach(eu::receive);
+            registry.scrape(); // adds the meter that names the writer
             eu.receive(us.digest());
             eu.counter("visits").delete();
             Await.until("the node waits for its peer", () -> {

@@ -1,37 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.store;
+package org.crdt4j.replica.upload;
 
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
-import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.Retiming;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.FutureWrites;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.store.ObjectEntry;
 
 /** Decides which times a server accepts in the upload of a device, although they are too far in the future. */
-public final class FutureTimes {
+final class FutureTimes {
 
     /* A server does not trust the clock of a device, which gives the present time to what the server lacks, see UnsentWrites. An object that
      * already has a future time accepts more, since a write has to follow those that it has seen. So do operations, which keep their times. */
 
     /* a clock that was never set, or was set to another century, is off by more than this */
-    public static final long MAX_MILLIS = Duration.ofDays(3_653).toMillis();
+    static final long MAX_MILLIS = Duration.ofDays(3_653).toMillis();
 
     private FutureTimes() {}
 
     /**
-     * Decodes the content that a peer has sent for an object.
+     * Decodes the content that a device has sent for an object.
      *
      * @param notAfter the latest time that is normally accepted
      * @param decoding decodes the content, given the latest acceptable time
      * @return the decoded content
      * @throws LimitExceededException if a time is too late
      */
-    public static <T extends Crdt<D, C>, D extends Delta<D>, C, R> R decode(
+    static <T extends Crdt<D, C>, D extends Delta<D>, C, R> R decode(
             ObjectEntry<T, D, C> entry, HybridTimestamp notAfter, Function<HybridTimestamp, R> decoding) {
         try {
             return decoding.apply(notAfter);
@@ -46,13 +47,12 @@ public final class FutureTimes {
     private static <T extends Crdt<D, C>, D extends Delta<D>, C> boolean takesLater(
             ObjectEntry<T, D, C> entry, HybridTimestamp notAfter) {
         return notAfter.millis() < HybridTimestamp.MAX_MILLIS - MAX_MILLIS
-                && (entry.operations().isPresent()
-                        || entry.hold(crdt -> crdt instanceof CausalCrdt<?, ?> causal && hasLater(causal, notAfter)));
+                && (entry.operations().isPresent() || latest(entry, dot -> true).compareTo(notAfter) > 0);
     }
 
-    private static boolean hasLater(CausalCrdt<?, ?> causal, HybridTimestamp notAfter) {
-        Retiming search = Retiming.ofAll(notAfter, () -> new Dot(ReplicaId.of(0), 1));
-        causal.state().store().retimed(search);
-        return search.count() > 0;
+    /** Returns the latest time of some writes of a state-based object. */
+    static HybridTimestamp latest(ObjectEntry<?, ?, ?> entry, Predicate<Dot> writes) {
+        return entry.hold(crdt ->
+                crdt instanceof CausalCrdt<?, ?> causal ? FutureWrites.latest(causal, writes) : HybridTimestamp.ZERO);
     }
 }
