@@ -10,11 +10,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.error.LimitExceededException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random schedules of replicas whose clocks jump ahead and back, also several at once, which restart, and whose messages get lost. When all clocks are right, nothing is lost or late. */
+/** Random schedules of replicas whose clocks jump ahead and back, also several at once, which restart, and whose messages get lost. While the clocks are still wrong, nothing is lost or late. */
 @Tag("slow")
 class ClockJumpsTest {
 
@@ -54,7 +53,7 @@ class ClockJumpsTest {
             Replica replica = replicas.get(site);
             int choice = random.nextInt(20);
             if (choice == 0) {
-                ahead[site] = ahead[site] == 0 ? 1 + random.nextLong(2 * DAY_MILLIS) : 0;
+                ahead[site] = ahead[site] == 0 ? random.nextLong(-2 * DAY_MILLIS, 2 * DAY_MILLIS) : 0;
             } else if (choice == 1) {
                 replica.close();
                 replicas.set(site, open(site));
@@ -73,25 +72,11 @@ class ClockJumpsTest {
                     replicas.get(site),
                     replica -> replica.map("map" + key.charAt(2)).put(key, value));
             if (random.nextBoolean()) {
-                pushes.forEach(
-                        push -> Talk.deliver(replicas.get(site), replicas.get(other), ignoringRefusal(push, other)));
+                pushes.forEach(push -> Talk.deliver(replicas.get(site), replicas.get(other), push));
             }
-        }
-
-        /* a node counts a refusal and goes on; so it compares instead */
-        private byte[] ignoringRefusal(byte[] push, int other) {
-            try {
-                replicas.get(other).receive(push);
-            } catch (LimitExceededException tooLate) {
-                return replicas.get(other).digest();
-            }
-            return push;
         }
 
         void settle() {
-            for (int site = 0; site < SITES; site++) {
-                ahead[site] = 0;
-            }
             for (int round = 0; round < 6; round++) {
                 now += 1_000;
                 Talk.among(replicas.toArray(new Replica[0]));
@@ -108,7 +93,7 @@ class ClockJumpsTest {
     }
 
     @Test
-    void writes_getThroughWhenClocksAreRight() {
+    void writes_getThroughWhateverTheClocksShow() {
         for (long seed = 0; seed < SCHEDULES; seed++) {
             Schedule schedule = new Schedule(seed);
             for (int step = 0; step < 120; step++) {

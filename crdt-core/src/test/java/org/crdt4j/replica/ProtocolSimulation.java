@@ -19,6 +19,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.replica.store.SyncRules;
+import org.crdt4j.testing.WrongClocks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,10 @@ final class ProtocolSimulation {
     /* further objects, which have a time to live; null if there are none */
     private final @Nullable SimulatedCarts carts;
 
+    /* draws the jumps of the clocks; null if they only differ a little */
+    private final @Nullable Random jumps;
+
+    private final long[] clockErrors = new long[MAX_SITES];
     private final Set<String> newTypes;
     private final SimulatedPlan plan;
     private final Map<String, SimulatedKind<?, ?, ?>> objects;
@@ -62,7 +67,7 @@ final class ProtocolSimulation {
     private final List<Flight> flights = new ArrayList<>();
     private final List<Answer> answers = new ArrayList<>();
     private final Set<Set<Integer>> cuts = new HashSet<>();
-    private long nowMillis = 1_000_000;
+    private long nowMillis;
     private long messages;
     private long joiners;
     private long restarts;
@@ -78,7 +83,8 @@ final class ProtocolSimulation {
         WITH_TEXTS,
         WITH_BACKUPS,
         WITH_DELTAS,
-        WITH_EXPIRY
+        WITH_EXPIRY,
+        WITH_JUMPING_CLOCKS
     }
 
     private ProtocolSimulation(long seed, SyncRules rules, boolean reusesIdentity, Cast cast) {
@@ -88,9 +94,12 @@ final class ProtocolSimulation {
         backups = cast == Cast.WITH_BACKUPS ? new Random(~seed) : null;
         sendsDeltas = cast == Cast.WITH_DELTAS;
         carts = cast == Cast.WITH_EXPIRY ? new SimulatedCarts(seed, () -> nowMillis, 2L * MAX_SKEW_MILLIS) : null;
-        plan = SimulatedPlan.draw(random, rules, reusesIdentity);
-        objects = SimulatedKinds.draw(random);
-        if (cast == Cast.WITH_TEXTS) {
+        jumps = cast == Cast.WITH_JUMPING_CLOCKS ? new Random(~seed) : null;
+        nowMillis = jumps == null ? 1_000_000 : WrongClocks.PRESENT_MILLIS;
+        SimulatedPlan drawn = SimulatedPlan.draw(random, rules, reusesIdentity);
+        plan = jumps == null ? drawn : drawn.withoutGivenVersions();
+        objects = jumps == null ? SimulatedKinds.draw(random) : SimulatedKinds.drawWithoutGivenTimes(random);
+        if (cast == Cast.WITH_TEXTS || (jumps != null && jumps.nextInt(4) == 0)) {
             objects.put("object1", new SimulatedTexts());
             objects.put("object2", new SimulatedRichTexts());
             objects.put("object3", new SimulatedMovableLists());
@@ -138,6 +147,14 @@ final class ProtocolSimulation {
     /** Runs one schedule in which sites also exchange the messages of {@link Replica#deltasSince}. */
     static SimulatedTotals runDeltas(long seed) {
         return new ProtocolSimulation(seed, new SyncRules(), false, Cast.WITH_DELTAS).run();
+    }
+
+    /**
+     * Runs one schedule in which clocks jump both ways, and stay wrong to the end. No replica is retired. It leaves out the two exceptions of
+     * the rule for clocks: times that the application passes, and {@code compact(versions)}.
+     */
+    static SimulatedTotals runJumpingClocks(long seed) {
+        return new ProtocolSimulation(seed, new SyncRules(), false, Cast.WITH_JUMPING_CLOCKS).run();
     }
 
     /** Runs one schedule in which further objects have a time to live, and returns how many of their items expired on the way. */
@@ -245,7 +262,7 @@ final class ProtocolSimulation {
                 plan,
                 objects,
                 history,
-                () -> Instant.ofEpochMilli(nowMillis + skew),
+                () -> Instant.ofEpochMilli(nowMillis + skew + clockErrors[number]),
                 builder -> carts == null ? builder : carts.withTimeToLive(builder),
                 push -> spread(number, push),
                 successions);
@@ -276,6 +293,9 @@ final class ProtocolSimulation {
         }
         if (backups != null) {
             backUpOrRestore(backups);
+        }
+        if (jumps != null && jumps.nextInt(15) == 0) {
+            clockErrors[jumps.nextInt(sites.size())] = WrongClocks.drawError(jumps);
         }
         SimulatedSite site = any();
         if (carts != null && site.mayWrite) {
@@ -312,7 +332,7 @@ final class ProtocolSimulation {
             join();
         } else if (choice < 0.96) {
             crash(site);
-        } else if (choice < 0.968) {
+        } else if (choice < 0.968 && jumps == null) {
             retirements += site.retire(random) ? 1 : 0;
             site.check();
         } else if (plan.compacts()) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>Replicas join, restart, retire each other, lose their storage or are restored. After every message, each value must be that of
  * the events received. Some schedules draw a time to live, and check that the replicas agree, keep recent items and delete everything
- * in the end.
+ * in the end. In others the clocks jump both ways.
  */
 class ProtocolSimulationTest {
 
@@ -73,6 +73,18 @@ class ProtocolSimulationTest {
         assertTrue(
                 Scale.isReplay() || totals.restored() > SEEDS_WITH_BACKUPS.length,
                 "the schedules do not put it to the test");
+    }
+
+    @Test
+    @Tag("slow")
+    void writesAndRemovals_holdAgainstAllThatTheyHaveSeen_whileClocksJump() {
+        for (long seed : Scale.seeds(40)) {
+            try {
+                ProtocolSimulation.runJumpingClocks(seed);
+            } catch (RuntimeException failure) {
+                fail("schedule " + seed + " with jumping clocks failed; replay it with -Dcrdt4j.seed=" + seed, failure);
+            }
+        }
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.crdt4j.counter.CountStore;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.SetChange;
@@ -71,6 +72,15 @@ final class SimulatedKinds {
         for (int index = 0; index < count; index++) {
             objects.put("object" + index, ALL.get(index == 0 ? 0 : random.nextInt(ALL.size())));
         }
+        return objects;
+    }
+
+    /** Like {@link #draw}, with a register and a map whose writes take the time of their replica. No write has a given time. */
+    static Map<String, SimulatedKind<?, ?, ?>> drawWithoutGivenTimes(RandomGenerator random) {
+        Map<String, SimulatedKind<?, ?, ?>> objects = draw(random);
+        objects.replaceAll((name, kind) -> kind instanceof WritesMaps ? new PresentWritesMaps() : kind);
+        objects.put("register", new Registers());
+        objects.put("map", new PresentWritesMaps());
         return objects;
     }
 
@@ -216,7 +226,7 @@ final class SimulatedKinds {
      * Maps of which each write has a given time, occasionally an old one. An empty value is a removal. No write is older than a removal of its
      * key that may have been compacted: those who have not compacted it would not take the write.
      */
-    private static final class WritesMaps
+    private static class WritesMaps
             extends SimulatedKind<
                     LastWriterWinsMap<String, String>,
                     Causal<DotMap<String, DotFun<Stamped<String>>>>,
@@ -287,6 +297,19 @@ final class SimulatedKinds {
                             .flatMap(effect -> (Optional<?>) effect.value)
                             .ifPresent(value -> values.put(key, value)));
             return values;
+        }
+    }
+
+    /** Maps whose writes take the time of their replica. Each replaces all that it has seen of its key, whatever the times are. */
+    private static final class PresentWritesMaps extends WritesMaps {
+
+        @Override
+        void mutate(LastWriterWinsMap<String, String> map, Draft draft, RandomGenerator random, HybridTimestamp now) {
+            String key = anyKey(random);
+            Optional<String> value = random.nextInt(3) == 0 ? Optional.empty() : Optional.of(anyValue(random));
+            var delta = value.isPresent() ? map.put(key, value.get()) : map.remove(key);
+            draft.kill(effect -> effect.key.equals(key));
+            draft.bear(key, value, LastWriterWins.latest(delta.store().get(key)));
         }
     }
 

@@ -25,6 +25,22 @@ record SimulatedPlan(
         return !compacts && !reusesIdentity;
     }
 
+    /** Returns the same without calls of {@code compact(versions)}. */
+    SimulatedPlan withoutGivenVersions() {
+        return new SimulatedPlan(
+                sites,
+                steps,
+                loss,
+                duplication,
+                staleness,
+                retentionMillis,
+                false,
+                crashes,
+                reusesIdentity,
+                batchLimits,
+                rules);
+    }
+
     static SimulatedPlan draw(RandomGenerator random, SyncRules rules, boolean reusesIdentity) {
         int sites = 3 + random.nextInt(3);
         int steps = 150 + random.nextInt(250);

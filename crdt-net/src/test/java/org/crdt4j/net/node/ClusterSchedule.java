@@ -6,28 +6,23 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.node.Faults.Incident;
 import org.crdt4j.net.node.SimulatedCluster.Balancer;
 import org.crdt4j.replica.BrokenRules;
+import org.crdt4j.testing.WrongClocks;
 import org.jspecify.annotations.Nullable;
 
-/** A random schedule for a cluster of 3 to 7 nodes: updates, faults and orderly stops, then a quiet phase in which all guarantees must hold. */
+/** A random schedule for a cluster of 3 to 7 nodes: updates, faults and orderly stops, then a quiet phase in which all guarantees must hold, although the clocks stay wrong. */
 final class ClusterSchedule {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-    private static final Duration OPERATORS_DELAY = Duration.ofMinutes(2);
-    private static final int MAX_SKEW_MILLIS = 20_000;
-    private static final int DAY_MILLIS = 86_400_000;
 
     /** The result of a schedule, with the numbers of orderly stops that have handed everything over, and that have reported changes. */
     record Story(
             long traceHash,
             long updates,
             long frames,
-            int retired,
             Map<Incident, Integer> incidents,
             int handedOver,
             int reported) {}
@@ -53,10 +48,13 @@ final class ClusterSchedule {
     /** Draws the orderly stops. Schedules with a broken rule have none, since the seeds that reveal such a rule are rare and known. */
     private final @Nullable SplittableRandom operator;
 
+    /** Draws the writes that have a time, and further jumps of the clocks. Schedules with a broken rule have none of these either. */
+    private final SplittableRandom timedWrites;
+
+    private final @Nullable BrokenRules broken;
     private final int[] ports;
     private final boolean knowsAll;
     private long identities = 1000;
-    private int retired;
 
     private ClusterSchedule(long seed, Faults faults, @Nullable BrokenRules broken) {
         random = new SplittableRandom(seed);
@@ -67,6 +65,8 @@ final class ClusterSchedule {
                 port -> new Participant.Real(sites.get(port - 1).open()));
         stops = new OrderlyStopCheck(cluster, sites);
         operator = broken == null ? new SplittableRandom(41 * seed + 13) : null;
+        timedWrites = new SplittableRandom(43 * seed + 17);
+        this.broken = broken;
         cluster.faults = faults;
         cluster.balancer = balancer(seed);
         cluster.isRoundRobin = isRoundRobin(seed);
@@ -104,7 +104,6 @@ final class ClusterSchedule {
                 schedule.cluster.traceHash(),
                 schedule.ledger.size(),
                 schedule.cluster.frames,
-                schedule.retired,
                 schedule.incidents,
                 schedule.stops.handedOver,
                 schedule.stops.reported);
@@ -151,12 +150,18 @@ final class ClusterSchedule {
             happen(possible.get(random.nextInt(possible.size())), site);
         } else if (!site.node().isStopping) {
             site.act(random, sites);
+            if (broken == null && site.isUp()) {
+                site.changeTimedValue(timedWrites);
+            }
             if (faults.incidents().contains(Incident.RESTORED_BACKUP) && random.nextInt(10) == 0) {
                 site.makeBackup();
             }
         }
         observe();
         stopSometimes(site);
+        if (broken == null && faults.incidents().contains(Incident.CLOCK_JUMP) && timedWrites.nextInt(10) == 0) {
+            happen(Incident.CLOCK_JUMP, site);
+        }
         cluster.run(Duration.ofMillis(random.nextInt(random.nextInt(10) == 0 ? 15_000 : 300)));
         observe();
     }
@@ -206,15 +211,10 @@ final class ClusterSchedule {
                 site.cloneTo(sites.get(random.nextInt(sites.size())));
                 doubt();
             }
-            case CLOCK_JUMP -> site.setClock(random.nextLong(-MAX_SKEW_MILLIS, furthestJump()));
+            case CLOCK_JUMP -> site.setClock(WrongClocks.drawError(random));
             case SLOW_PEER -> site.node().slow = !site.node().slow;
             case HOSTILE_FRAME -> cluster.attack(site.node(), HostileFrames.draw(random));
         }
-    }
-
-    /* The first jump of a schedule may be by a day, and every other one after it. */
-    private int furthestJump() {
-        return incidents.getOrDefault(Incident.CLOCK_JUMP, 0) % 2 == 1 ? DAY_MILLIS : MAX_SKEW_MILLIS;
     }
 
     private void doubt() {
@@ -228,36 +228,15 @@ final class ClusterSchedule {
         cluster.heal();
         cluster.faults = Faults.none();
         sites.forEach(SimulatedSite::repair);
-        sites.forEach(site -> site.setClock(skew()));
         sites.stream().filter(site -> !site.isUp()).forEach(this::start);
         long end = cluster.now + TIMEOUT.toNanos();
-        long operatorComes = cluster.now + OPERATORS_DELAY.toNanos();
         do {
             while (cluster.now < end && !ConvergenceCheck.agree(sites)) {
                 cluster.run(Duration.ofSeconds(1));
-                if (cluster.now > operatorComes && incidents.containsKey(Incident.CLOCK_JUMP)) {
-                    retireThoseThatNeverReturn();
-                }
             }
             cluster.run(Duration.ofSeconds(2)); // messages that a slow node sent before it stopped may still arrive
         } while (cluster.now < end && !ConvergenceCheck.agree(sites));
         observe();
         checkers.forEach(checker -> checker.conclude(sites));
-    }
-
-    /*
-     * Writes with a time far ahead are corrected by the replica that made them. If its identity is gone, the operator retires it where the writes are; see
-     * docs/operate/production.md.
-     */
-    private void retireThoseThatNeverReturn() {
-        Set<Long> present = sites.stream().map(site -> site.replica().id().id()).collect(Collectors.toSet());
-        for (SimulatedSite site : sites) {
-            for (ReplicaId origin : site.replica().version().origins()) {
-                if (!present.contains(origin.id())) {
-                    site.replica().retire(origin);
-                    retired++;
-                }
-            }
-        }
     }
 }

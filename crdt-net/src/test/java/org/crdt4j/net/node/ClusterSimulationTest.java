@@ -33,7 +33,6 @@ final class ClusterSimulationTest {
     void anySchedule_keepsAllPromises() {
         long updates = 0;
         long frames = 0;
-        long withOperator = 0;
         long handedOver = 0;
         long reported = 0;
         Map<Incident, Integer> incidents = new EnumMap<>(Incident.class);
@@ -42,12 +41,10 @@ final class ClusterSimulationTest {
             frames += story.frames();
             handedOver += story.handedOver();
             reported += story.reported();
-            withOperator += Math.min(1, story.retired());
             story.incidents().forEach((incident, count) -> incidents.merge(incident, count, Integer::sum));
         }
         System.out.println("cluster simulation: every promise kept in " + SEEDS.length + " schedules, " + updates
-                + " updates, " + frames + " frames, " + withOperator
-                + " schedules with late writes of replicas that had to be retired, " + incidents + ", "
+                + " updates, " + frames + " frames, " + incidents + ", "
                 + handedOver + " orderly stops without remaining changes and " + reported + " with some");
         if (!Scale.isReplay()) {
             assertTrue(handedOver > 0 && reported > 0, "orderly stops have to end in both ways");

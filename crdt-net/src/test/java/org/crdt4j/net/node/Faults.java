@@ -47,7 +47,7 @@ record Faults(
         RESTORED_BACKUP,
         /** A copy of its disk starts as another node. */
         CLONED_DISK,
-        /** Its clock jumps, possibly by hours, and is corrected in the end. */
+        /** Its clock jumps ahead or back, possibly by years, or is corrected. */
         CLOCK_JUMP,
         /** It becomes slow, or fast again. */
         SLOW_PEER,

@@ -12,17 +12,21 @@ import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.InsufficientRightsException;
+import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.replica.BrokenRules;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.ReplicatedMapOf;
 import org.crdt4j.sequence.MovableList;
 import org.crdt4j.sequence.RichText;
+import org.crdt4j.testing.WrongClocks;
 import org.jspecify.annotations.Nullable;
 
 /** A site where a node runs, with a disk, a clock and a user. */
 final class SimulatedSite {
-    private static final long EPOCH_MILLIS = 1_700_000_000_000L;
+    private static final long EPOCH_MILLIS = WrongClocks.PRESENT_MILLIS;
     private static final int SHORT_LIVED = 3;
+    private static final String TIMED = "timed ";
 
     final int port;
     private final SimulatedCluster<Participant.Real> cluster;
@@ -37,6 +41,7 @@ final class SimulatedSite {
     private VersionVector inBackup = VersionVector.empty();
     private int lives = 1;
     private int elements;
+    private int timedElements;
     private long skewMillis;
     private final RandomGenerator identities;
 
@@ -171,12 +176,21 @@ final class SimulatedSite {
 
     // --- state
 
-    /** Returns the elements of a set and the words of a text: each is added once, and none is ever split. */
+    /** Returns the elements of a set, the words of a text and the values of registers: each is added once, and none is ever split. */
     Set<String> tags() {
         Set<String> tags = new TreeSet<>(replica().<String>set("tags").snapshot());
         tags.addAll(List.of(replica().text("notes").toString().split(" ")));
         tags.remove("");
+        timed().keys().forEach(key -> tags.add(timedElement(key)));
         return tags;
+    }
+
+    private ReplicatedMapOf<String, LastWriterWinsRegister<String>, ?> timed() {
+        return replica().mapOf("timed", LastWriterWinsRegister.<String>type());
+    }
+
+    private String timedElement(String key) {
+        return timed().read(key, register -> register.value().orElseThrow()).orElseThrow();
     }
 
     long stock() {
@@ -241,6 +255,32 @@ final class SimulatedSite {
         }
     }
 
+    /**
+     * Writes a new register of a map, overwrites one or removes one. Only the site that has created a register overwrites it, and only once,
+     * so no two writes are concurrent, and no clock may decide anything.
+     */
+    void changeTimedValue(RandomGenerator random) {
+        List<String> keys = timed().keys().stream().sorted().toList();
+        String own = TIMED + port + "-" + timedElements;
+        ReplicaId id = replica().id();
+        int choice = random.nextInt(4);
+        if (choice == 0 && !keys.isEmpty()) {
+            String key = keys.get(random.nextInt(keys.size()));
+            String element = timedElement(key);
+            boolean acknowledged = attempt(() -> timed().remove(key));
+            ledger.removed(id, lastEvent(id), element, acknowledged);
+        } else if (choice == 1 && keys.contains(own)) {
+            timedElements++;
+            boolean acknowledged = attempt(() -> timed().update(own, register -> register.assign(own + " again")));
+            ledger.removed(id, lastEvent(id), own, acknowledged);
+            ledger.added(id, lastEvent(id), own + " again", acknowledged);
+        } else {
+            String key = TIMED + port + "-" + ++timedElements;
+            boolean acknowledged = attempt(() -> timed().update(key, register -> register.assign(key)));
+            ledger.added(id, lastEvent(id), key, acknowledged);
+        }
+    }
+
     private static void arrange(MovableList<Integer> tasks, int item, int value) {
         if (tasks.size() <= item) {
             tasks.add(tasks.size() / 2, value);
@@ -283,7 +323,8 @@ final class SimulatedSite {
     }
 
     private void remove(RandomGenerator random) {
-        List<String> there = List.copyOf(tags());
+        List<String> there =
+                tags().stream().filter(element -> !element.startsWith(TIMED)).toList();
         if (!there.isEmpty()) {
             String element = there.get(random.nextInt(there.size()));
             ReplicaId id = replica().id();
