@@ -60,7 +60,7 @@ class ApplicationTestsTest {
     final AtomicLong nanos = new AtomicLong();
 
     Replica open(String name) {
-        InstantSource time = () -> Instant.EPOCH.plusNanos(nanos.get());
+        InstantSource time = () -> Instant.parse("2027-01-01T00:00:00Z").plusNanos(nanos.get());
         return Replica.builder(name).time(time).ticker(nanos::get).open();
     }
 

@@ -83,15 +83,17 @@ final class EmbeddingTest {
     }
 
     @Test
-    void laterCall_winsWithinOneMillisecond() {
+    void laterMicrosecond_wins_andOtherwiseTheLaterCall() {
         Instant noon = Instant.parse("2025-03-01T12:00:00Z");
         var prices = new LastWriterWinsMap<String, Integer>();
         prices.put("tea", 5, noon.plusNanos(500_000));
         prices.put("tea", 1, noon.plusNanos(100_000));
-        assertEquals(Optional.of(1), prices.get("tea"));
+        assertEquals(Optional.of(5), prices.get("tea"));
 
-        prices.remove("tea", noon.plusNanos(900_000));
-        prices.put("tea", 1, noon.plusNanos(100_000));
+        prices.remove("tea", noon.plusNanos(900_999));
+        prices.put("tea", 1, noon.plusNanos(899_999));
+        assertEquals(Optional.empty(), prices.get("tea"));
+        prices.put("tea", 1, noon.plusNanos(900_000));
         assertEquals(Optional.of(1), prices.get("tea"));
     }
 

@@ -6,6 +6,7 @@ import static org.crdt4j.spaces.MutatorCall.OBJECT;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -112,6 +113,7 @@ final class WaysInTest {
                     each.way.write(writer.replica, each.call, each.withOdd());
                 }
             });
+            assertTrue(isRefused || !each.hasFutureTime(), "a future time is refused");
             String shown = each.valueIn(writer.replica);
             if (isRefused) {
                 if (!isInTransaction && !each.way.isInAChild()) {
@@ -140,7 +142,9 @@ final class WaysInTest {
             forEachCase(call, each -> {
                 Space space = writer.space(each.way + " " + each.description);
                 each.way.write(space, call, each.first());
-                if (isRefused(() -> each.way.write(space, call, each.withOdd()))) {
+                boolean isRefused = isRefused(() -> each.way.write(space, call, each.withOdd()));
+                assertTrue(isRefused || !each.hasFutureTime(), "a future time is refused");
+                if (isRefused) {
                     try (Writer expected = new Writer(each)) {
                         each.way.write(expected.replica, call, each.way.isInAChild() ? List.of() : each.ordinary());
                         assertEquals(

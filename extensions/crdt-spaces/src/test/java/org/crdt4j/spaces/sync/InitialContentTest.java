@@ -31,6 +31,7 @@ import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
@@ -509,6 +510,29 @@ final class InitialContentTest {
         }
         meet(offline("bob", file));
         assertEquals(List.of(), server.space("s").list("list").snapshot());
+    }
+
+    @Test
+    void givenTimesAreJudgedByTheClockOfTheSpace_atAServerAndOnADevice() {
+        Instant past = Instant.parse("2025-03-01T12:00:00Z");
+        Instant future = Instant.parse("9000-03-01T12:00:00Z");
+        for (Space space :
+                List.of(server.space("s"), offline("ann", new MemoryStore()).space("s"))) {
+            assertThrows(IllegalArgumentException.class, () -> space.initialize(tx -> writeAt(tx, future)));
+            assertThrows(IllegalArgumentException.class, () -> space.update(tx -> writeAt(tx, future)));
+            assertEquals(List.of(), space.names("", "", 10));
+
+            space.initialize(tx -> {
+                writeAt(tx, past);
+                tx.register("colour").assign("blue", past);
+            });
+            assertEquals(List.of("colour", "meters", "visits"), space.names("", "", 10));
+        }
+    }
+
+    private static void writeAt(Transaction tx, Instant time) {
+        tx.counter("visits").increment();
+        tx.mapOf("meters", LastWriterWinsRegister.type()).update("hall", meter -> meter.assign(7, time));
     }
 
     private Device offline(String user, Store store) {
