@@ -15,11 +15,13 @@ import java.util.regex.Pattern;
 /**
  * Writes a CSV file so that equal content gives equal bytes: UTF-8, line feeds, and quotes only where required. Spreadsheets execute a cell
  * that begins with {@code =}, {@code +}, {@code -} or {@code @} as a formula, so such a cell gets a leading apostrophe unless it is a
- * number.
+ * number. A spreadsheet that splits lines at semicolons or tabs ignores the quotes of our cells. So text after such a character, or after a
+ * line break, gets the apostrophe too.
  */
 public final class CsvOutput implements Closeable {
 
-    private static final String FORMULA_STARTS = "=+-@\t\r";
+    private static final Pattern BEFORE_A_FORMULA =
+            Pattern.compile("^(?=[\t\r])|(?:^|(?<=[;\t\r\n]))(?=[ \"]*+[=+@-])");
     private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]+([.][0-9]+)?");
 
     private final CsvWriter writer;
@@ -85,10 +87,9 @@ public final class CsvOutput implements Closeable {
     }
 
     private static String inert(String cell) {
-        boolean isFormula = !cell.isEmpty()
-                && FORMULA_STARTS.indexOf(cell.charAt(0)) >= 0
-                && !NUMBER.matcher(cell).matches();
-        return isFormula ? "'" + cell : cell;
+        return NUMBER.matcher(cell).matches()
+                ? cell
+                : BEFORE_A_FORMULA.matcher(cell).replaceAll("'");
     }
 
     @Override

@@ -34,4 +34,25 @@ final class CsvOutputTest {
                         "a=b,7"),
                 Files.readAllLines(file));
     }
+
+    @Test
+    void spreadsheetThatSplitsAtSemicolonsOrTabs_findsNoFormulaEither() throws Exception {
+        Path file = directory.resolve("out.csv");
+        try (CsvOutput out = CsvOutput.open(file, "units", "sku")) {
+            for (String sku : List.of("a;=1+1", "a\t@A1;+1;", "a\n=1+1", "a; \"=1", "\tb", "a;b-c")) {
+                out.writeRecord("1", sku);
+            }
+        }
+        assertEquals(
+                List.of(
+                        "units,sku",
+                        "1,a;'=1+1",
+                        "1,a\t'@A1;'+1;",
+                        "1,\"a",
+                        "'=1+1\"",
+                        "1,\"a;' \"\"=1\"",
+                        "1,'\tb",
+                        "1,a;b-c"),
+                Files.readAllLines(file));
+    }
 }
