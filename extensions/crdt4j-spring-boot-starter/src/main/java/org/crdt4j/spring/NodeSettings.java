@@ -2,9 +2,9 @@
 package org.crdt4j.spring;
 
 import java.io.UncheckedIOException;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.crdt4j.net.node.GossipNode;
@@ -15,8 +15,12 @@ import org.crdt4j.replica.Replica;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.NestedExceptionUtils;
 
-/** Applies the properties {@code crdt4j.node.*} to a node, and names the property when the node refuses a setting. */
+/**
+ * Applies the properties {@code crdt4j.node.*} to a node, and names the property when the node refuses a setting. It shows no value, since a
+ * secret may stand under a wrong key.
+ */
 final class NodeSettings {
 
     private static final String LISTEN = "crdt4j.node.listen";
@@ -34,10 +38,18 @@ final class NodeSettings {
 
     /** Refuses a text that is not an address. */
     static void checkAddress(String property, String text) {
-        SettingException.using(
+        using(
                 property,
-                "Write each address in " + property + " as host:port, such as shop-1:7400, or as [ipv6]:port",
+                "For each address in " + property + ", write host:port, such as shop-1:7400, or [ipv6]:port",
                 () -> PeerAddress.parse(text));
+    }
+
+    private static void using(String property, String remedy, Supplier<?> step) {
+        try {
+            Object unused = step.get();
+        } catch (IllegalArgumentException refusal) {
+            throw SettingException.withoutValue("The value of " + property + " cannot be used", remedy);
+        }
     }
 
     GossipNode.Builder builder(Replica replica, ObjectProvider<SslBundles> bundles) {
@@ -65,7 +77,7 @@ final class NodeSettings {
     }
 
     private static void usingTime(String property, Supplier<GossipNode.Builder> step) {
-        SettingException.using(property, "Set " + property + " to a positive time, such as 30s", step);
+        using(property, "Set " + property + " to a positive time, such as 30s", step);
     }
 
     private void protect(GossipNode.Builder builder, ObjectProvider<SslBundles> bundles) {
@@ -81,8 +93,9 @@ final class NodeSettings {
             try {
                 builder.tls(BundleContext.following(bundles.getObject(), settings.sslBundle()));
             } catch (NoSuchSslBundleException unknown) {
-                throw SettingException.of(
-                        BUNDLE, "Set " + BUNDLE + " to the name of a bundle below spring.ssl.bundle", unknown);
+                throw SettingException.withoutValue(
+                        "The value of " + BUNDLE + " names no bundle",
+                        "Set " + BUNDLE + " to the name of a bundle below spring.ssl.bundle");
             }
         }
         if (settings.insecure()) {
@@ -101,16 +114,21 @@ final class NodeSettings {
         try {
             return builder.start();
         } catch (UncheckedIOException failure) {
-            throw new SettingException(
-                    "The node cannot use the address in " + LISTEN + ": "
-                            + Objects.requireNonNullElse(failure.getCause(), failure)
-                                    .getMessage(),
+            throw SettingException.withoutValue(
+                    "The node cannot use the address in " + LISTEN + ": " + reasonOf(failure),
                     "Stop the process that uses this port, or set " + LISTEN
-                            + " to an address of this machine with a free port. Port 0 is any free port",
-                    failure);
+                            + " to an address of this machine with a free port. Port 0 is any free port");
         } catch (IllegalStateException refusal) {
             throw inTermsOfProperties(refusal);
         }
+    }
+
+    /* The message of a socket comes from the operating system, such as "Address already in use". Others may have the address. */
+    private static String reasonOf(UncheckedIOException failure) {
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+        return cause instanceof SocketException
+                ? cause.toString()
+                : cause.getClass().getName();
     }
 
     /* The builder has one type of exception for all these cases, and its messages name its own methods. */
@@ -118,18 +136,17 @@ final class NodeSettings {
         String message = String.valueOf(refusal.getMessage());
         int end = message.indexOf(" is not on the loopback interface");
         if (end >= 0) {
-            String address = message.substring(0, end);
-            String subject = "The address " + address + " in " + sourceOf(address);
+            String subject = describe(message.substring(0, end));
             return refusal.getCause() instanceof UnknownHostException
                     ? new SettingException(
                             subject
                                     + " cannot be resolved, and a node without a secret or TLS may use only the loopback interface",
                             "Check the name of the host. " + PROTECTION,
-                            refusal)
+                            null)
                     : new SettingException(
                             subject + " is not on the loopback interface, and the node has neither a secret nor TLS",
                             PROTECTION,
-                            refusal);
+                            null);
         }
         if (message.startsWith("choose one of")) {
             return new SettingException(
@@ -146,12 +163,17 @@ final class NodeSettings {
         return refusal;
     }
 
-    private String sourceOf(String address) {
+    private String describe(String address) {
         Predicate<String> isIt =
                 text -> PeerAddress.parse(text.strip()).toString().equals(address);
         if (isIt.test(settings.listen())) {
-            return LISTEN;
+            return "The address in " + LISTEN;
         }
-        return settings.seeds().stream().anyMatch(isIt) ? "crdt4j.node.seeds" : "a GossipNodeCustomizer";
+        return settings.seeds().stream()
+                .filter(isIt)
+                .map(seed ->
+                        "The address in crdt4j.node.seeds[" + settings.seeds().indexOf(seed) + "]")
+                .findFirst()
+                .orElse("The address " + address + " in a GossipNodeCustomizer");
     }
 }

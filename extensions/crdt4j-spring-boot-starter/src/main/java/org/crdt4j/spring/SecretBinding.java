@@ -1,28 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
-import java.util.List;
-import java.util.regex.Pattern;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.convert.ConversionException;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.ClassUtils;
 
 /**
- * Replaces a failure to bind the secrets by one that does not show them. Spring's own failure has the value in its report, and often in its
- * message. So it is not even kept as the cause, which a test or a debug log would print.
+ * Replaces each failure to bind a property of the node by one that shows no value, since a secret may stand under a wrong key. Spring's own
+ * failure has the value in its report, and often in its message. So it is not even kept as the cause, which a test or a debug log would print.
  */
 final class SecretBinding extends AbstractBindHandler {
 
     private static final ConfigurationPropertyName NODE = ConfigurationPropertyName.of("crdt4j.node");
-    private static final ConfigurationPropertyName SECRETS = NODE.append("secrets");
-
-    /* Any other key may be a secret, or a part of one, that YAML has read as a map. */
-    private static final Pattern WITH_INDEX = Pattern.compile(Pattern.quote(SECRETS.toString()) + "\\[\\d{1,2}]");
 
     SecretBinding(BindHandler parent) {
         super(parent);
@@ -35,44 +30,32 @@ final class SecretBinding extends AbstractBindHandler {
         try {
             return super.onFailure(name, target, context, failure);
         } catch (Exception unhandled) {
-            if ((SECRETS.equals(name) || SECRETS.isAncestorOf(name))
-                    && !(unhandled.getCause() instanceof SettingException)) {
-                throw ofSecrets(unhandled);
-            } else if (NODE.equals(name) && unhandled instanceof ConversionException) {
-                throw new SettingException(
-                        "The property " + NODE
-                                + " has a value, but can only have further properties. The value is not shown,"
-                                + " since it may contain a secret",
-                        "Set properties such as " + SECRETS + ". In YAML, write a space after the colon of each key",
-                        null);
+            if (NestedExceptionUtils.getMostSpecificCause(unhandled) instanceof SettingException) {
+                throw unhandled;
+            } else if (NODE.isAncestorOf(name)) {
+                // Any further key may be a secret, or a part of one, that YAML has read as a map.
+                String property = name.chop(NODE.getNumberOfElements() + 1).toString();
+                throw SettingException.withoutValue(
+                        "The value of " + property + " cannot be read", "Set " + property + " to " + formOf(target));
+            } else if (NODE.equals(name)) {
+                throw SettingException.withoutValue(
+                        "The property " + name + " has a value, but can only have further properties",
+                        "Set properties such as " + NODE
+                                + ".secrets. In YAML, write a space after the colon of each key");
             }
             throw unhandled;
         }
     }
 
-    private static SettingException ofSecrets(Exception failure) {
-        if (!(failure instanceof UnboundConfigurationPropertiesException unbound)) {
-            return new SettingException(
-                    "The value of " + SECRETS + " cannot be read because of a "
-                            + failure.getClass().getName()
-                            + ". Its message is not shown, since it may contain a secret",
-                    "Set " + SECRETS + " to a text or a list of texts, and let no placeholder in it refer to itself",
-                    null);
+    private static String formOf(Bindable<?> target) {
+        Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(target.getType().toClass());
+        if (type == Boolean.class) {
+            return "true or false";
         }
-        List<String> afterGap = unbound.getUnboundProperties().stream()
-                .map(property -> property.getName().toString())
-                .filter(WITH_INDEX.asMatchPredicate())
-                .toList();
-        return afterGap.isEmpty()
-                ? new SettingException(
-                        "The property " + SECRETS
-                                + " has further keys, which are not shown, since they may contain a secret",
-                        "Set " + SECRETS + " to a text or a list of texts, and put each in single quotes in YAML",
-                        null)
-                : new SettingException(
-                        "The list " + SECRETS + " has a gap before " + String.join(" and ", afterGap),
-                        "Number the entries of " + SECRETS + " from 0 without a gap, all in one file or all in the"
-                                + " environment. You can also separate the secrets by commas in one value",
-                        null);
+        return type == Duration.class
+                ? "a time such as 30s"
+                : "a text without further keys, in single quotes in YAML, and let no placeholder in it refer to itself."
+                        + " Number the entries of a list from 0 without a gap, all in one file or all in the environment,"
+                        + " or separate them by commas in one value";
     }
 }

@@ -7,8 +7,9 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * Reports invalid YAML at the key {@code secrets} by its line alone, since the message of the parser quotes that line. A secret that begins
- * with {@code @} or {@code *} is enough for that. This class is loaded only if SnakeYAML has failed.
+ * Reports invalid YAML below the key {@code crdt4j} by its line alone, since the message of the parser quotes that line. A secret that begins
+ * with {@code @} or {@code *} is enough for that, and its key may be mistyped or wrongly indented. This class is loaded only if SnakeYAML has
+ * failed.
  */
 final class SecretInYaml {
 
@@ -31,7 +32,7 @@ final class SecretInYaml {
                 .analysis();
     }
 
-    /* Looks at the marked line and goes up to the key of its list. The parser keeps only a part of the file, so that key may be unknown. */
+    /* Looks at the marked line and goes up to its key at the top level. The parser keeps only a part of the file, so that key may be unknown. */
     private static boolean mayShowSecret(@Nullable Mark mark) {
         if (mark == null) {
             return false;
@@ -44,8 +45,8 @@ final class SecretInYaml {
         String[] lines = new String(kept, 0, end).split("\n", -1);
         boolean lacksStart = mark.getIndex() > mark.getPointer();
         for (int index = lines.length - 1; index >= (lacksStart ? 1 : 0); index--) {
-            String line = lines[index].strip();
-            if (line.contains("secrets")) {
+            String line = lines[index].stripTrailing();
+            if (line.contains("crdt4j") || line.contains("secret")) {
                 return true;
             } else if (line.matches("\\w[\\w.-]*:(\\s.*)?")) {
                 return false;

@@ -35,6 +35,11 @@ final class SettingException extends IllegalStateException {
                 "The value of " + property + " cannot be used: " + refusal.getMessage(), remedy, refusal);
     }
 
+    /** Returns a refusal of a property below {@code crdt4j.node}. It has no cause, since the message of that would have the value. */
+    static SettingException withoutValue(String problem, String remedy) {
+        return new SettingException(problem + ". The value is not shown, since it may be a secret", remedy, null);
+    }
+
     FailureAnalysis analysis() {
         return new FailureAnalysis(problem + ".", remedy + ".", this);
     }

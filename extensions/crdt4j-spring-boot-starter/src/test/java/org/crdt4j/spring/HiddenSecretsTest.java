@@ -102,10 +102,10 @@ final class HiddenSecretsTest {
     }
 
     @Test
-    void gapInTheIndexes_isNamed() {
-        withProperties(SECRETS + "[1]=" + SECRET).assertHides("a gap before " + SECRETS + "[1]");
-        withProperties(SECRETS + "[0]=" + SECRET, SECRETS + "[2]=" + SECRET).assertHides(SECRETS + "[2]");
-        withVariables(Map.of("CRDT4J_NODE_SECRETS_1", SECRET)).assertHides("a gap before " + SECRETS + "[1]");
+    void gapInTheIndexes_isExplained() {
+        withProperties(SECRETS + "[1]=" + SECRET).assertHides("without a gap");
+        withProperties(SECRETS + "[0]=" + SECRET, SECRETS + "[2]=" + SECRET).assertHides("without a gap");
+        withVariables(Map.of("CRDT4J_NODE_SECRETS_1", SECRET)).assertHides("without a gap");
     }
 
     @Test
@@ -155,9 +155,25 @@ final class HiddenSecretsTest {
     }
 
     @Test
-    void failureOfAnotherProperty_showsOnlyItsOwnValue() {
+    void secretUnderAnotherKeyOfTheNode_isNotShown() throws IOException {
+        for (String key : List.of("seeds", "listen", "advertise", "insecure", "leave", "close-timeout")) {
+            withProperties("crdt4j.node." + key + "=" + SECRET).assertHides("crdt4j.node." + key);
+        }
+        for (String key : List.of("seeds[1]", "seeds[0].secret")) {
+            withProperties("crdt4j.node." + key + "=" + SECRET).assertHides("crdt4j.node.seeds");
+        }
+        withYaml("seeds:\n  - a:1\n  - secrets: " + SECRET).assertHides("crdt4j.node.seeds");
+        withProperties("crdt4j.node.secret=" + SECRET + "${crdt4j.node.secret}", "crdt4j.spaces.enabled=true")
+                .assertHides("crdt4j.node.secret");
+        for (String key : List.of("secret", "key", "seeds")) {
+            withYaml(key + ": @" + SECRET).assertLogHides("is invalid at line 3");
+        }
+    }
+
+    @Test
+    void failureOfAnotherProperty_showsOnlyItsOwnValue_andNoneOfTheNode() {
         String secret = SECRETS + "=" + SECRET;
-        withProperties(secret, "crdt4j.node.insecure=perhaps").assertHides("perhaps");
+        withProperties(secret, "crdt4j.node.insecure=perhaps").assertHides("true or false");
         withProperties(secret, "crdt4j.node.listen=7400").assertHides("host:port");
         withProperties(secret, "crdt4j.spaces.pool-size=-1").assertHides("must not be negative");
         withProperties(secret, "crdt4j.editors.origins[1]=https://a.example").assertHides("https://a.example");
@@ -184,6 +200,8 @@ final class HiddenSecretsTest {
             assertNotNull(analysisOf(before + "secrets:\n  - old\n  - @" + SECRET + "\n"), "after " + length);
             assertNotNull(analysisOf(before + "secrets: *" + SECRET + "\n"), "after " + length);
         }
+        assertNotNull(analysisOf("crdt4j:\n  node:\n    cluster: shop\n    key: @" + SECRET + "\n"));
+        assertNull(analysisOf("crdt4j:\n  name: shop\nserver:\n  port: @80\n"));
         assertNull(analysisOf("secrets: " + SECRET + "\nname: @shop\n"));
     }
 }

@@ -70,9 +70,9 @@ final class StartFailuresTest {
     }
 
     @Test
-    void missingSecret_namesTheAddressAndTheProperties() {
-        assertFails("0.0.0.0:0 in crdt4j.node.listen", "crdt4j.node.secrets", "crdt4j.node.listen=0.0.0.0:0");
-        assertFails("0.0.0.0:7400 in crdt4j.node.seeds", "crdt4j.node.ssl-bundle", "crdt4j.node.seeds=0.0.0.0:7400");
+    void missingSecret_namesTheProperties() {
+        assertFails("The address in crdt4j.node.listen", "crdt4j.node.secrets", "crdt4j.node.listen=0.0.0.0:0");
+        assertFails("The address in crdt4j.node.seeds[0]", "crdt4j.node.ssl-bundle", "crdt4j.node.seeds=0.0.0.0:7400");
     }
 
     @Test
@@ -105,7 +105,7 @@ final class StartFailuresTest {
         try (ConfigurableApplicationContext first = Application.start(StarterTest.Nothing.class, directory)) {
             String address = first.getBean(GossipNode.class).address().toString();
             assertFails(
-                    "crdt4j.node.listen: cannot listen on " + address,
+                    "crdt4j.node.listen: java.net.BindException",
                     "crdt4j.node.listen",
                     "crdt4j.node.listen=" + address);
             assertFails("is in use", "crdt4j.storage.directory", directory);
