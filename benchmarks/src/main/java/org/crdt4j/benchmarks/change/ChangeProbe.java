@@ -34,7 +34,7 @@ public final class ChangeProbe {
             entries.add(Results.entry(Measure.CHANGE_NEWCOMER_BYTES, orders, name, newcomer));
             entries.add(Results.entry(Measure.CHANGE_DATA_BYTES, orders, name, data));
         }
-        RecordCosts costs = RecordCosts.of(items); // 0.2.0 has no lists that merge by id
+        RecordCosts costs = RecordCosts.of(items);
         entries.add(Results.entry(Measure.CHANGE_RECORD_EDIT_BYTES, items, Release.OURS.name(), costs.edit()));
         entries.add(Results.entry(Measure.CHANGE_RECORD_READ_BYTES, items, Release.OURS.name(), costs.read()));
         return entries;

@@ -29,7 +29,7 @@ import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
 
-/** The operations of W13. It calls only methods of 0.2.0, so it runs with the classes of that version too. */
+/** The operations of W13. It calls only methods of the last release, so it runs with those classes too. */
 public final class LibraryChanges implements Changes {
 
     private static final String LINE = "The quick brown fox jumps over the lazy dog again\n";

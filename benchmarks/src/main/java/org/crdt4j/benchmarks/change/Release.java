@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 public enum Release {
     /** The current version. */
     OURS,
-    /** The jars of 0.2.0. */
-    RELEASE_0_2;
+    /** The last release. */
+    LAST_RELEASE;
 
     /* loaded once, so that new objects run the code that is compiled already */
     private static @Nullable Class<? extends Changes> released;
@@ -21,7 +21,7 @@ public enum Release {
 
     private static synchronized Class<? extends Changes> released() throws IOException, ReflectiveOperationException {
         if (released == null) {
-            released = ReleasedClasses.load("0.2.0", Changes.class, LibraryChanges.class);
+            released = ReleasedClasses.load(Changes.class, LibraryChanges.class);
         }
         return released;
     }

@@ -24,9 +24,10 @@ final class Help {
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes
-          --updates        one update through a replica (W12), beside 0.1.0; about four minutes
-          --changes        one change of a large object (W13), beside 0.2.0; under five minutes
-          --service        reads and writes of request threads (W14), beside 0.6.0, Pekko and Hazelcast; ten minutes
+          --updates        one update through a replica (W12), beside the last release; about four minutes
+          --changes        one change of a large object (W13), beside the last release; under five minutes
+          --service        reads and writes of request threads (W14), beside the last release, Pekko and Hazelcast;
+                           ten minutes
           --network        nodes on loopback sockets (W11, clusters, confirmed writes), in under six minutes
           --spaces         spaces on a private PostgreSQL, beside plain JDBC, in under 90 seconds; with --only million,
                            a million spaces in 256 MB of heap instead, in a few minutes

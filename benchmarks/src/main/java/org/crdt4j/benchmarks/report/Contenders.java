@@ -22,8 +22,6 @@ final class Contenders {
             case "HOCUSPOCUS" -> "Hocuspocus";
             case "Y_WEBSOCKET" -> "y-websocket";
             case "JGROUPS" -> "JGroups";
-            case "RELEASE_0_2" -> "0.2.0";
-            case "RELEASE_0_6" -> "0.6.0";
             case "LOST_0" -> "ours, nothing lost";
             case "LOST_10" -> "ours, 10 % lost";
             case "LOST_30" -> "ours, 30 % lost";

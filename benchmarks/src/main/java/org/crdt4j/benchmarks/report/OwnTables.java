@@ -129,9 +129,9 @@ final class OwnTables {
         return Math.round(Math.round(rate / unit) * unit);
     }
 
-    /** Changes of large objects, compared with 0.2.0. */
+    /** Changes of large objects, compared with the last release. */
     static Grid changes(Results results) {
-        String released = "RELEASE_0_2";
+        String released = "LAST_RELEASE";
         String name = Contenders.name(released);
         Grid grid = new Grid(2, List.of("", "work", "N", "ours", name, "ours / " + name));
         for (Comparison.Row row : new Comparison(results.figures(Section.CHANGES)).rows()) {

@@ -10,8 +10,8 @@ public enum Provider {
     OURS,
     /** The concurrent collections of the JDK. */
     FLOOR,
-    /** A replica of 0.6.0. */
-    RELEASE_0_6,
+    /** A replica of the last release. */
+    LAST_RELEASE,
     /** The replicator of Pekko Distributed Data. */
     PEKKO,
     /** An embedded member of Hazelcast. */
@@ -21,8 +21,8 @@ public enum Provider {
         return switch (this) {
             case OURS -> new ReplicaService();
             case FLOOR -> new PlainService();
-            case RELEASE_0_6 ->
-                ReleasedClasses.load("0.6.0", Service.class, ReplicaService.class)
+            case LAST_RELEASE ->
+                ReleasedClasses.load(Service.class, ReplicaService.class)
                         .getConstructor()
                         .newInstance();
             case PEKKO -> new PekkoService();

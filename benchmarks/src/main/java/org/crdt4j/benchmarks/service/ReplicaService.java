@@ -23,7 +23,7 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.jspecify.annotations.Nullable;
 
-/** A replica that encodes a message for peers after each change. It calls only methods that 0.6.0 has. */
+/** A replica that encodes a message for peers after each change. It calls only methods that the last release has too. */
 public final class ReplicaService implements Service {
 
     /** A small record. */

@@ -35,7 +35,7 @@ public class W14Service {
     private static final int KEYS = 1_024;
 
     /** The implementation to measure. Pekko and Hazelcast have only {@link #get} and {@link #put}. */
-    @Param({"OURS", "FLOOR", "RELEASE_0_6"})
+    @Param({"OURS", "FLOOR", "LAST_RELEASE"})
     public Provider contender;
 
     /** The number of threads, as a label of the result. It has to equal JMH's option {@code -t}. */

@@ -2,18 +2,20 @@
 package org.crdt4j.benchmarks.update;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Loads a released version of the library, next to the current one in the same process. */
+/** Loads the last release of the library, next to the current version in the same process. */
 public final class ReleasedClasses extends URLClassLoader {
 
-    private static final Path RELEASES = Path.of("target", "released");
+    private static final Path RELEASES = Path.of("checks", "released");
 
     private final Class<?> shared;
 
@@ -23,15 +25,15 @@ public final class ReleasedClasses extends URLClassLoader {
     }
 
     /**
-     * Loads a program with the classes of a release.
+     * Loads a program with the classes of the last release.
      *
      * @param shared the interface of the program, which uses only types of the JDK
      * @param program a class that calls only methods of that release
      */
-    public static <T> Class<? extends T> load(String version, Class<T> shared, Class<? extends T> program)
+    public static <T> Class<? extends T> load(Class<T> shared, Class<? extends T> program)
             throws IOException, ReflectiveOperationException {
         List<URL> classes = new ArrayList<>();
-        try (Stream<Path> jars = Files.list(folder(version))) {
+        try (Stream<Path> jars = Files.list(folder())) {
             for (Path jar :
                     jars.filter(file -> file.toString().endsWith(".jar")).toList()) {
                 classes.add(jar.toUri().toURL());
@@ -43,14 +45,17 @@ public final class ReleasedClasses extends URLClassLoader {
         return loader.loadClass(program.getName()).asSubclass(shared);
     }
 
-    /* Benchmarks run in the root of the checkout, tests in a module. */
-    private static Path folder(String version) throws IOException {
-        return Stream.of(RELEASES, Path.of("..").resolve(RELEASES))
-                .map(releases -> releases.resolve(version))
-                .filter(Files::isDirectory)
-                .findFirst()
-                .orElseThrow(() -> new IOException("The jars of " + version + " are not in the checkout."
-                        + " Run .ci/older-jars, which takes them from git's history."));
+    /* The checkout has the jars of the last release in a folder that is named like its version. */
+    private static Path folder() throws IOException {
+        // Benchmarks run in the root of the checkout, tests in a module.
+        Path releases = Files.isDirectory(RELEASES) ? RELEASES : Path.of("..").resolve(RELEASES);
+        try (Stream<Path> entries = Files.list(releases)) {
+            return entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> name.matches("\\d+\\.\\d+\\.\\d+"))
+                    .max(Comparator.comparing(ModuleDescriptor.Version::parse))
+                    .map(releases::resolve)
+                    .orElseThrow(() -> new IOException(releases + " has no folder with the jars of a release"));
+        }
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.crdt4j.replica.ReplicatedMap;
 import org.crdt4j.replica.ReplicatedSet;
 import org.crdt4j.replica.Subscription;
 
-/** Objects of a replica, used through retained handles. It calls only released methods, so it runs with the classes of any version. */
+/** Objects of a replica, used through retained handles. It calls only methods that the last release has too. */
 public final class ReplicaUpdates implements Updates {
 
     private final List<ReplicatedCounter> counters = new ArrayList<>();

@@ -9,16 +9,16 @@ public enum Version {
     OURS,
     /** Plain collections. */
     FLOOR,
-    /** A replica of 0.1.0. */
-    RELEASED;
+    /** A replica of the last release. */
+    LAST_RELEASE;
 
     /** Creates the given number of objects of each type. */
     Updates updates(int size, boolean isPushed) throws IOException, ReflectiveOperationException {
         Updates updates = switch (this) {
             case OURS -> new ReplicaUpdates();
             case FLOOR -> new PlainUpdates();
-            case RELEASED ->
-                ReleasedClasses.load("0.1.0", Updates.class, ReplicaUpdates.class)
+            case LAST_RELEASE ->
+                ReleasedClasses.load(Updates.class, ReplicaUpdates.class)
                         .getConstructor()
                         .newInstance();
         };

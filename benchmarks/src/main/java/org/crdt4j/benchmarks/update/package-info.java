@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** W12: the cost of one change in a replica, compared with plain collections and the released version. */
+/** W12: the cost of one change in a replica, compared with plain collections and the last release. */
 @NullMarked
 package org.crdt4j.benchmarks.update;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bytes of W13, and the classes that it is compared with. */
-@Tag("older")
+@Tag("long")
 class ChangeProbeTest {
 
     @Test
@@ -27,10 +27,10 @@ class ChangeProbeTest {
     @Test
     void release_runsWithItsOwnClasses() throws Exception {
         Class<?> released =
-                Release.RELEASE_0_2.changes().getClass().getClassLoader().loadClass(Replica.class.getName());
+                Release.LAST_RELEASE.changes().getClass().getClassLoader().loadClass(Replica.class.getName());
         assertNotSame(Replica.class, released);
         String jar =
                 released.getProtectionDomain().getCodeSource().getLocation().getPath();
-        assertTrue(jar.endsWith("released/0.2.0/crdt-core.jar"), jar);
+        assertTrue(jar.matches(".*/checks/released/[0-9.]+/crdt-core\\.jar"), jar);
     }
 }

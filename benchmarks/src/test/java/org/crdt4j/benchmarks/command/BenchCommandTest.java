@@ -73,7 +73,7 @@ class BenchCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--curves", "--worst", "--replica", "--updates", "--changes", "--service"})
-    @Tag("older")
+    @Tag("long")
     void smoke_ofTheOtherTasks_runsEachBenchmark_andKeepsNothing(String task) throws IOException {
         assertEquals(0, run("--smoke", task), err::toString);
         assertEquals(List.of(), files());

@@ -201,7 +201,7 @@ class PlanTest {
     @Test
     void changes_takeUnderFiveMinutes_besideTheRelease() throws BenchException {
         Plan plan = plan("--changes");
-        assertEquals(Set.of("OURS", "RELEASE_0_2"), values(plan, Measure.CHANGE_NESTED_ADD, "contender"));
+        assertEquals(Set.of("OURS", "LAST_RELEASE"), values(plan, Measure.CHANGE_NESTED_ADD, "contender"));
         assertEquals(Set.of("300000"), values(plan, Measure.CHANGE_KEYSTROKE_AMONG_MARKS, "size"));
         assertEquals(List.of(Probe.CHANGES), plan.probes());
         assertTrue(plan.seconds() < TEN_MINUTES / 2, () -> "it takes " + Durations.text(plan.seconds()));

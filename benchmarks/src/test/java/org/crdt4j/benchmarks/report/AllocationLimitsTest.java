@@ -18,7 +18,7 @@ class AllocationLimitsTest {
     @Test
     void onlyOurFiguresAboveTheLimit_areNamed() {
         assertEquals(List.of(), AllocationLimits.exceededIn(contains("OURS", 8)));
-        assertEquals(List.of(), AllocationLimits.exceededIn(contains("RELEASE_0_6", 24)));
+        assertEquals(List.of(), AllocationLimits.exceededIn(contains("LAST_RELEASE", 24)));
         assertEquals(
                 List.of("contains of a set allocates 24 bytes instead of at most 8"),
                 AllocationLimits.exceededIn(contains("OURS", 24)));
