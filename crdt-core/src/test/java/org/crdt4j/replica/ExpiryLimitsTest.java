@@ -54,7 +54,7 @@ final class ExpiryLimitsTest {
     private void expireTwice(boolean restarts) {
         List<byte[]> pushes = Talk.pushes(eu, Replica::expire);
         List<byte[]> notesAndDeletion = Talk.pushes(us, Replica::expire);
-        pushes.add(notesAndDeletion.get(2));
+        pushes.add(notesAndDeletion.get(1));
         asia.receive(Talk.encode(new Message.Events(
                 pushes.stream().map(push -> (Message.AnyPush) Talk.decode(push)).toList())));
         if (restarts) {

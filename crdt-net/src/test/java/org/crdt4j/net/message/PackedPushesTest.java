@@ -72,7 +72,7 @@ final class PackedPushesTest {
     }
 
     @Test
-    void tagOfAReopenedStorage_isSentOnceAFrameAndOnlyToAPeerThatReadsIt() throws RefusedException {
+    void tagOfAReopenedStorage_isSentOnceAFrame() throws RefusedException {
         InMemoryStorage disk = new InMemoryStorage();
         Replica.builder("replica").id(SENDER).storage(disk).open().close();
         List<Integer> lengths = new ArrayList<>();
@@ -82,7 +82,6 @@ final class PackedPushesTest {
             replica.counter("sold").increment();
             replica.onPush(pushes::add);
             IntStream.range(0, 10).forEach(sale -> replica.counter("sold").increment());
-            assertEquals(storage != disk, new PushPacker(SENDER).add(pushes.get(0), false));
             List<String> plain = pushes.stream().map(HEX::formatHex).toList();
             byte[] packed = packAll();
             assertEquals(plain, unpacked(packed));

@@ -13,6 +13,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.ReceiptPacker;
 import org.crdt4j.net.message.StatusFormat;
 import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.TcpTransport;
@@ -70,10 +71,11 @@ final class StoppingLinkTest extends LiveNodes {
         try (RawPeer early = link(node, 66, false)) {
             assertFalse(hearsOfAStop(early));
             closing.start();
-            LinkMessage.Receipt receipt = early.await(LinkMessage.Receipt.class);
-            while (receipt.distance() == 0) {
-                receipt = early.await(LinkMessage.Receipt.class);
-            }
+            ReceiptPacker receipts = new ReceiptPacker();
+            LinkMessage.Receipt receipt;
+            do {
+                receipt = receipts.unpack(early.await(LinkMessage.PackedReceipt.class));
+            } while (receipt.distance() == 0);
 
             try (RawPeer late = link(node, 67, false)) {
                 assertTrue(hearsOfAStop(late));
