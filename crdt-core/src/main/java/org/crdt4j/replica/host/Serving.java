@@ -112,18 +112,23 @@ public final class Serving {
 
     /** Returns {@link Replica#deltasSince} and the version of the same moment. */
     public Download download(VersionVector seen) {
-        return download(seen, bytes -> true).orElseThrow();
+        return download(seen, true, bytes -> true).orElseThrow();
     }
 
     /**
      * Like the other form, but gives up if the messages grow too large.
      *
+     * @param maySeePast whether the client may get the changes as they were made. That is often cheaper, but they have content that later
+     *     ones have removed
      * @param fits is asked after each message, under the lock, with the size of all messages so far
      */
-    public Optional<Download> download(VersionVector seen, LongPredicate fits) {
+    public Optional<Download> download(VersionVector seen, boolean maySeePast, LongPredicate fits) {
         return lock.changing(() -> {
+            if (seen.covers(state.version())) {
+                return Optional.of(new Download(List.of(), state.version()));
+            }
             Optional<List<byte[]>> messages =
-                    seen.covers(state.version()) ? Optional.of(List.of()) : parts.deltasSince(seen, fits);
+                    maySeePast ? parts.deltasSince(seen, fits) : parts.presentContentSince(seen, fits);
             return messages.map(all -> new Download(all, state.version()));
         });
     }

@@ -14,16 +14,23 @@ import org.crdt4j.replica.store.SyncRules;
  * @param since the version of the peer
  * @param beyond the events beyond that version that the peer reports as applied
  * @param isPulled whether the peer has sent the request, and so can ask for lost messages of the answer
+ * @param maySeePast whether the peer may get operations, which have content that later ones have removed
  */
-record Request(VersionVector since, CausalContext beyond, boolean isPulled) {
+record Request(VersionVector since, CausalContext beyond, boolean isPulled, boolean maySeePast) {
     /** Creates the request of a peer of which only the version is known. */
-    Request(VersionVector since) {
-        this(since, CausalContext.empty(), false);
+    Request(VersionVector since, boolean maySeePast) {
+        this(since, CausalContext.empty(), false, maySeePast);
     }
 
     static Request of(Message.Pull pull, SyncRules rules) {
         CausalContext beyond = pull.beyond();
-        return new Request(pull.version(), beyond == null ? CausalContext.empty() : rules.effective(beyond), true);
+        return new Request(
+                pull.version(), beyond == null ? CausalContext.empty() : rules.effective(beyond), true, true);
+    }
+
+    /** Returns the version whose content the row of an object leaves out. For an empty one, an operation-based object gives its state. */
+    VersionVector since(ObjectEntry<?, ?, ?> entry) {
+        return maySeePast || entry.operations().isEmpty() ? since : VersionVector.empty();
     }
 
     /** Whether the peer has the latest event of each origin on an object, and so all earlier ones. */

@@ -24,6 +24,9 @@
  * <p>For example, the server has A:4 and B:2, and client A has A:5 and B:1. The client uploads A:5, and the server applies and commits it. The
  * answer has B:2 and the signed version A:5, B:2. That version is the only confirmation that the client gets. If the database is restored later,
  * the signature proves that a server has accepted these events, so client A may upload B:2 too.
+ *
+ * <p>The signature also proves that the user could read at that version. Only a client that asks from it, or from a later one, may get the
+ * changes as they were made, which have content that was removed afterwards. Any other client gets the present content of what has changed.
  */
 @NullMarked
 package org.crdt4j.spaces.server;
