@@ -49,6 +49,11 @@ public record ReplicaSettings(
         return new ReplicaSettings(codec, clock, ticker, rules, batchLimits, secret, foreignClasses, host, false);
     }
 
+    /** Returns whether the replica belongs to a host, as that of a space or a shard does. */
+    boolean isHosted() {
+        return !isOwnerOfTwins;
+    }
+
     public long monotonicNanos() {
         return ticker.getAsLong();
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.message.Message;
@@ -93,6 +94,7 @@ public final class Review {
     private final Separations separations;
     private final Trial trial;
     private final List<Message.AnyPush> broughtBack = new ArrayList<>();
+    private final List<Effect> runsBroughtBack = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
     private final Terms terms;
     private final RefusedPushes refused;
@@ -129,8 +131,27 @@ public final class Review {
         if (!earlier.isEmpty()) {
             Effect all = Effect.ofAll(earlier);
             broughtBack.addAll(all.pushes);
+            runsBroughtBack.addAll(runsOf(earlier));
             trial.keep(trial.attempt(all));
         }
+    }
+
+    /* The author has these pushes as they were made, with values that the rule never saw. Other devices may have the events of one origin
+     * without those of another, so no removal may move between origins. */
+    private static List<Effect> runsOf(List<Effect> pushes) {
+        List<Effect> runs = new ArrayList<>();
+        int start = 0;
+        for (int end = 1; end <= pushes.size(); end++) {
+            if (end == pushes.size() || !originOf(pushes.get(end)).equals(originOf(pushes.get(start)))) {
+                runs.add(Effect.ofAll(pushes.subList(start, end)));
+                start = end;
+            }
+        }
+        return runs;
+    }
+
+    private static ReplicaId originOf(Effect push) {
+        return push.pushes.get(0).origin();
     }
 
     /** Asks the rule, and returns the reason for each set of refused events. */
@@ -266,7 +287,8 @@ public final class Review {
 
     /** Returns the pushes to apply if nothing was refused. They have no content that the rule has not seen. */
     public List<Message.AnyPush> accepted() {
-        List<Message.AnyPush> pushes = new ArrayList<>(broughtBack);
+        List<Message.AnyPush> pushes = new ArrayList<>();
+        runsBroughtBack.forEach(run -> pushes.addAll(run.merged(codec)));
         if (whole != null) {
             pushes.addAll(whole.merged(codec));
         }

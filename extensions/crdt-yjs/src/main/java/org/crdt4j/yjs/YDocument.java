@@ -56,6 +56,7 @@ public final class YDocument {
     private final List<Consumer<? super YChange>> listeners = new CopyOnWriteArrayList<>();
     private final Deque<YChange> reports = new ArrayDeque<>();
     private boolean isReporting;
+    private boolean isTakingSeveral;
     private int depth;
     private boolean isOwned;
     private @Nullable History history;
@@ -430,7 +431,20 @@ public final class YDocument {
         if (!isComplete) {
             waitingBytes += bytes;
         }
-        commit();
+        if (!isTakingSeveral) {
+            commit();
+        }
+    }
+
+    /** Runs code that {@linkplain #take takes} several updates, in one transaction. */
+    void takeSeveral(Runnable updates) {
+        isTakingSeveral = true;
+        try {
+            updates.run();
+        } finally {
+            isTakingSeveral = false;
+            commit();
+        }
     }
 
     /**
