@@ -139,6 +139,12 @@ public final class Seats {
             return loaded.replica();
         }
 
+        /** Reads what the store has now. */
+        public void refresh() {
+            host.checkMayWait("serving a space");
+            host.refresh(loaded.name(), null);
+        }
+
         /** {@return how often the space was deleted} */
         public int generation() {
             return loaded.generation().number();

@@ -21,6 +21,9 @@ interface DocumentBackend {
         return false;
     }
 
+    /** Reads what other processes have stored, so that a further editor gets nothing that they have deleted. This may wait for the store. */
+    default void refresh() {}
+
     /** Notes that a further editor has entered the room, before that editor is synchronised. */
     default void openedAgain() {}
 

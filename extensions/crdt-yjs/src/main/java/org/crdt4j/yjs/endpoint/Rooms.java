@@ -83,6 +83,9 @@ final class Rooms {
                 throw failure;
             }
             Room room = await(present);
+            if (room != null) {
+                room.backend.refresh();
+            }
             YSession session = room != null && room.isCurrent() ? room.enter(sessions) : null;
             if (room != null && session != null) {
                 return joined(room, session);

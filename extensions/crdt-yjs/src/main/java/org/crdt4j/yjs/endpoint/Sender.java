@@ -52,6 +52,12 @@ final class Sender {
     /* whether the browser has got the answer to its state vector */
     private boolean isSynchronised;
 
+    /* whether the first such answer has been read from the document */
+    private boolean hasReadAnswer;
+
+    /* The state vector of the document at that time; null once a later change has come. */
+    private byte @Nullable [] firstAnswer;
+
     /* the browser's latest update, if it need not be sent back */
     private byte @Nullable [] ownUpdate;
 
@@ -153,14 +159,27 @@ final class Sender {
 
     private void writeUpdate(byte[] message, Map<Long, Integer> clocks) {
         mayHaveRoom = true;
-        if (!isAdmitted || endsWith(message, ownUpdate)) {
+        if (!isAdmitted || isInFirstAnswer(clocks) || endsWith(message, ownUpdate)) {
             return;
-        } else if (backlog == null && isReady()) {
+        } else if (hasReadAnswer && backlog == null && isReady()) {
             write(message);
         } else {
             backlog().addChange(clocks);
             catchUp(false);
         }
+    }
+
+    /* An update from before the session may still have waited for the store, and may have content that was deleted before the user got
+     * access. So a session begins with the present content, and gets only later updates as they were made. Updates come in their order. */
+    private boolean isInFirstAnswer(Map<Long, Integer> clocks) {
+        if (firstAnswer == null || clocks.isEmpty()) {
+            return false;
+        }
+        Map<Long, Integer> answered = Messages.clocksOf(firstAnswer);
+        boolean isEarlier = clocks.entrySet().stream()
+                .allMatch(first -> first.getValue() < answered.getOrDefault(first.getKey(), 0));
+        firstAnswer = isEarlier ? firstAnswer : null;
+        return isEarlier;
     }
 
     private static boolean endsWith(byte[] message, byte @Nullable [] update) {
@@ -304,6 +323,10 @@ final class Sender {
         }
         backlog = null;
         isCatchingUp = true;
+        if (request != null && !hasReadAnswer) { // before the answer, so that the answer has all of it
+            firstAnswer = room.document.read(YDocument::stateVector);
+            hasReadAnswer = true;
+        }
         Map<Long, Integer> clocks = missing.clocks;
         byte[] answer = request == null ? null : room.document.read(document -> document.updateSince(request));
         byte[] update = clocks == null

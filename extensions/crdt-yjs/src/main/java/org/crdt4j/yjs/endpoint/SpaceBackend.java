@@ -67,6 +67,11 @@ final class SpaceBackend implements DocumentBackend {
     }
 
     @Override
+    public void refresh() {
+        seat.refresh();
+    }
+
+    @Override
     public void openedAgain() {
         if (firstContent != null) {
             firstContent.openedAgain();
