@@ -137,8 +137,9 @@ final class DocumentPlaces {
                         .mapToObj(Edit::word)
                         .filter(word -> it.at("flags", word).isEnabled())
                         .toList(),
-                place -> place.removing(
-                        (it, edit) -> it.at("flags", Edit.word(edit.number)).disable()));
+                place -> place.removing((it, edit) ->
+                                it.at("flags", Edit.word(edit.number)).disable())
+                        .with(Place.Trait.KEEPS_REMOVED));
         field(
                 "text",
                 (it, edit) -> it.at("text").updateText(text -> Places.type(text, edit)),

@@ -30,6 +30,9 @@ final class Draw {
     /** Whether users set the dates of their devices back for some changes. {@code -Dcrdt4j.without=DATES} leaves that out. */
     final boolean hasDates;
 
+    /** Whether the servers listen to the space. {@code -Dcrdt4j.without=LISTENERS} leaves that out. */
+    final boolean hasListeners;
+
     private final Set<Feature> features = EnumSet.of(Feature.UPKEEP);
 
     Draw(long seed) {
@@ -52,6 +55,7 @@ final class Draw {
         failoverSteps = failovers.ints(count, 0, OutcomeStory.STEPS).boxed().toList();
         hasShutdowns = mayHaveShutdowns && random("shutdowns").nextInt(100) < 60 && !without.contains("SHUTDOWN");
         hasDates = random("dates").nextInt(100) < 30 && !without.contains("DATES");
+        hasListeners = random("listeners").nextInt(100) < 60 && !without.contains("LISTENERS");
         String names = System.getProperty("crdt4j.places", ".*");
         List<List<Place<?>>> groups = Places.groups().stream()
                 .map(group -> group.stream()
@@ -111,6 +115,6 @@ final class Draw {
     @Override
     public String toString() {
         return "seed " + seed + " has " + features + (hasShutdowns ? ", shutdowns" : "") + (hasDates ? ", dates" : "")
-                + ", failovers at " + failoverSteps + " and the places " + places;
+                + (hasListeners ? ", listeners" : "") + ", failovers at " + failoverSteps + " and the places " + places;
     }
 }

@@ -29,8 +29,12 @@ final class Finding extends AssertionError {
         STUCK,
         /** A rule was shown an object that the user has not written. */
         FOREIGN_NAME,
-        /** Refused content has reached a server or another device. */
+        /** Forbidden content has reached a server, one of its listeners or another device. */
         LEAKED,
+        /** A user has got content that was removed before the access began. */
+        PAST_SHOWN,
+        /** A user without access has written. */
+        WITHOUT_ACCESS,
         /** A device in the state {@code STORED} differs from the database. */
         DIFFERENT
     }

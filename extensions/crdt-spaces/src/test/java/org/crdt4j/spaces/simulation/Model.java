@@ -52,6 +52,9 @@ final class Model {
         boolean deviceIsExcused;
 
         boolean serverIsExcused;
+        /** Whether its user has had no write access since it was made. */
+        boolean isUnauthorized;
+
         /** When it was deleted with its space. */
         long deletedAt = NEVER;
 
@@ -98,6 +101,9 @@ final class Model {
 
     void grant(String user, String space, Access access) {
         rights.put(user + " " + space, access);
+        if (access == Access.WRITE) {
+            of(space).filter(edit -> edit.author.equals(user)).forEach(edit -> edit.isUnauthorized = false);
+        }
         (access == Access.NONE ? mayDrop : everReadable).add(user + " " + space);
     }
 
@@ -183,6 +189,15 @@ final class Model {
             }
         }
         return kept;
+    }
+
+    /** Checks that a process has no edit that another user has made without write access. */
+    void checkAuthorized(String process, String space, View view) {
+        of(space)
+                .filter(edit -> edit.isUnauthorized && !edit.author.equals(process))
+                .forEach(edit -> assertFalse(
+                        view.done.contains(edit.word),
+                        process + " has " + edit.word + ", which was made without access"));
     }
 
     void checkOnlyOwn(String user, String space, View view) {

@@ -3,7 +3,9 @@ package org.crdt4j.spaces.simulation;
 
 import static org.crdt4j.spaces.simulation.Place.Trait.FOR_EACH_EDIT;
 import static org.crdt4j.spaces.simulation.Place.Trait.KEEPS_ALL;
+import static org.crdt4j.spaces.simulation.Place.Trait.KEEPS_REMOVED;
 import static org.crdt4j.spaces.simulation.Place.Trait.NO_DEFAULTS;
+import static org.crdt4j.spaces.simulation.Place.Trait.OPERATIONS;
 import static org.crdt4j.spaces.simulation.Place.Trait.PROTECTED;
 
 import java.time.Duration;
@@ -55,6 +57,7 @@ final class Office implements World.Application {
     private final Draw draw;
     private final Ledger ledger;
     private final Set<Edit> refused = new HashSet<>();
+    private final StringBuilder sentToVisitor = new StringBuilder();
     private boolean hasContent;
     /* The product catches what is thrown inside it. */
     private Finding finding;
@@ -103,16 +106,53 @@ final class Office implements World.Application {
         return !(draw.has(Feature.SIGN_IN) && user.equals(USERS.get(0)));
     }
 
+    /* A space with a listener is never unloaded, so only some stories have one. */
+    @Override
+    public void started(Run server) {
+        if (draw.hasListeners) {
+            var unused = server.space(SPACE).onChange("", change -> heard(server, change.change()));
+        }
+    }
+
+    private void heard(Run server, Object change) {
+        List<Integer> numbers = Edit.numbersIn(change);
+        ledger.edits()
+                .filter(edit -> edit.sort == Edit.Sort.FORBIDDEN && numbers.contains(edit.number))
+                .forEach(edit -> find(Finding.Kind.LEAKED, "a listener of " + server.name + " hears " + edit));
+    }
+
+    /** Returns all that servers have sent to the {@link Visitor} since the last call, with a character for each byte. */
+    String takeSentToVisitor() {
+        String all = sentToVisitor.toString();
+        sentToVisitor.setLength(0);
+        return all;
+    }
+
     @Override
     public void sent(String user, String bytes) {
+        if (user.equals(Visitor.NAME)) {
+            sentToVisitor.append(bytes);
+        }
         FORBIDDEN_WORD
                 .matcher(bytes)
                 .results()
                 .forEach(word -> ledger.edits()
                         .filter(edit -> edit.sort == Edit.Sort.FORBIDDEN
                                 && word.group(1).equals(String.valueOf(edit.number)))
-                        .filter(edit -> !edit.author.equals(user) && edit.perhapsReplacedBy.isEmpty())
+                        .filter(edit -> !edit.author.equals(user) && !mayBeStoredHidden(edit))
                         .forEach(edit -> find(Finding.Kind.LEAKED, "a frame to " + user + " has " + edit)));
+    }
+
+    /* No listener hears such a value. It is part of the data of its type, or it has lost against a concurrent change. */
+    private static boolean mayBeStoredHidden(Edit edit) {
+        boolean keepsReplaced = edit.place.is(KEEPS_REMOVED) || edit.place.is(OPERATIONS);
+        return (keepsReplaced && !edit.replacedBy.isEmpty())
+                || edit.perhapsReplacedBy.stream().anyMatch(change -> isConcurrent(edit, change))
+                || edit.place.edits.stream().anyMatch(earlier -> isConcurrent(earlier, edit.change));
+    }
+
+    private static boolean isConcurrent(Edit edit, Change later) {
+        return edit.perhapsReplacedBy.contains(later) && !edit.replacedBy.contains(later);
     }
 
     private Verdict judge(String user, Upload upload) {

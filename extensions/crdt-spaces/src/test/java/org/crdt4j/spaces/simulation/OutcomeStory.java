@@ -438,6 +438,25 @@ final class OutcomeStory implements AutoCloseable {
             rest();
         }
         ledger.checkAnswers();
+        receiveVisitor();
+    }
+
+    private void receiveVisitor() {
+        SplittableRandom random = draw.random("visitor");
+        try (Visitor visitor = new Visitor(world, office, ledger, random)) {
+            note("a visitor gets access");
+            visitor.getAccess();
+            note("the visitor loses access");
+            visitor.loseAccess();
+            for (int left = 8; left > 0; left--) {
+                change(world.servers.get(random.nextInt(world.servers.size())), random.split());
+                pass(700);
+            }
+            visitor.checkNothingIsStored();
+            note("the visitor gets access again");
+            visitor.getAccess();
+        }
+        office.throwFinding();
     }
 
     /* A snapshot from before the sign-in goes up whole or not at all, so a value in it cannot be held back. */

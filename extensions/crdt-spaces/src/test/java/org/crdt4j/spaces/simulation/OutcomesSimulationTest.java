@@ -83,6 +83,7 @@ final class OutcomesSimulationTest {
         if (!seeds.areChosen()) {
             assertTrue(counts.get("stored changes") > 20 * seeds.count(), "nearly nothing is stored");
             assertTrue(counts.get("pieces of work") > seeds.count(), "nearly nothing is set aside");
+            assertTrue(counts.get("values removed before a visit") > seeds.count(), "nearly nothing is removed");
             assertTrue(counts.containsKey("changes kept in a failover"), "no change waits in a failover");
             assertTrue(counts.getOrDefault("shutdowns in a failover", 0) > 0, "nothing is closed in a failover");
         }

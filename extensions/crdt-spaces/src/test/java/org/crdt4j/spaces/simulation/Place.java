@@ -41,6 +41,10 @@ final class Place<T> {
         CHAINED,
         /** It cannot drop content, so it keeps removed values and each variant of its initial content. */
         KEEPS_ALL,
+        /** Its state has the values that were removed, as tombstones, names of fields or in a log. */
+        KEEPS_REMOVED,
+        /** Its operations are stored and sent as they were made. */
+        OPERATIONS,
         /** It cannot have initial content. */
         NO_DEFAULTS,
         /** The rule {@code readOnly} refuses each write. */

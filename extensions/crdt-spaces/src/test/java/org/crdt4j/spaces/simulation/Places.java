@@ -7,7 +7,9 @@ import static org.crdt4j.spaces.simulation.Place.Trait.COUNTS;
 import static org.crdt4j.spaces.simulation.Place.Trait.FOR_EACH_EDIT;
 import static org.crdt4j.spaces.simulation.Place.Trait.FOR_EACH_USER;
 import static org.crdt4j.spaces.simulation.Place.Trait.KEEPS_ALL;
+import static org.crdt4j.spaces.simulation.Place.Trait.KEEPS_REMOVED;
 import static org.crdt4j.spaces.simulation.Place.Trait.NO_DEFAULTS;
+import static org.crdt4j.spaces.simulation.Place.Trait.OPERATIONS;
 import static org.crdt4j.spaces.simulation.Place.Trait.OVERWRITES;
 
 import java.time.Duration;
@@ -122,7 +124,7 @@ final class Places {
                         }),
                         it -> it.value().toString())
                 .removing((it, edit) -> it.update(tree -> tree.remove(edit.id())))
-                .with(Place.Trait.ITEMS, Place.Trait.NODES, OVERWRITES, KEEPS_ALL, NO_DEFAULTS);
+                .with(Place.Trait.ITEMS, Place.Trait.NODES, OVERWRITES, KEEPS_ALL, KEEPS_REMOVED, NO_DEFAULTS);
     }
 
     /** Returns a set that gets only acceptable edits, which show whether a device can still send. */
@@ -160,7 +162,7 @@ final class Places {
                         (objects, object) -> objects.operations(object, type),
                         (it, edit) -> it.update(object -> write.apply(object, edit)),
                         it -> it.read(query))
-                .with(CHAINED, KEEPS_ALL, NO_DEFAULTS);
+                .with(OPERATIONS, CHAINED, KEEPS_ALL, NO_DEFAULTS);
     }
 
     private Place<ReplicatedSet<Object>> set(
@@ -196,9 +198,9 @@ final class Places {
     }
 
     private void sets() {
-        set("removeWinsSet", ReplicaObjects::removeWinsSet);
-        set("lastWriterWinsSet", ReplicaObjects::lastWriterWinsSet);
-        set("twoPhaseSet", ReplicaObjects::twoPhaseSet).with(KEEPS_ALL);
+        set("removeWinsSet", ReplicaObjects::removeWinsSet).with(KEEPS_REMOVED);
+        set("lastWriterWinsSet", ReplicaObjects::lastWriterWinsSet).with(KEEPS_REMOVED);
+        set("twoPhaseSet", ReplicaObjects::twoPhaseSet).with(KEEPS_ALL, KEEPS_REMOVED);
         alone("growOnlySet", ReplicaObjects::growOnlySet, (it, edit) -> it.add(edit.value()), it -> it.snapshot())
                 .with(ANY_VALUE, KEEPS_ALL);
         alone(
@@ -342,13 +344,13 @@ final class Places {
                 RemoveWinsSet.type(),
                 (it, edit) -> it.add(edit.value()),
                 it -> it.value().toString(),
-                place -> place.removing((it, edit) -> it.remove(edit.value())).with(ANY_VALUE));
+                place -> place.removing((it, edit) -> it.remove(edit.value())).with(ANY_VALUE, KEEPS_REMOVED));
         nested(
                 "lastWriterWinsSet",
                 LastWriterWinsSet.type(),
                 (it, edit) -> it.add(edit.value()),
                 it -> it.value().toString(),
-                place -> place.removing((it, edit) -> it.remove(edit.value())).with(ANY_VALUE));
+                place -> place.removing((it, edit) -> it.remove(edit.value())).with(ANY_VALUE, KEEPS_REMOVED));
         nested(
                 "multiMap",
                 MultiMap.type(),
@@ -532,7 +534,7 @@ final class Places {
                         it -> it.value().toString())
                 .moving((it, edit) -> it.update(tree -> tree.moveToTop(edit.id(), 0)))
                 .removing((it, edit) -> it.update(tree -> tree.remove(edit.id())))
-                .with(ANY_VALUE);
+                .with(ANY_VALUE, KEEPS_REMOVED);
     }
 
     static void type(Text text, Edit edit) {

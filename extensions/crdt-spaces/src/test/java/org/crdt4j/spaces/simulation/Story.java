@@ -143,6 +143,7 @@ final class Story {
 
     private Model.View view(String who, Space space) {
         Model.View view = Edits.view(space);
+        model.checkAuthorized(who, space.name(), view);
         if (!mayBeTorn()) {
             model.checkExact(space.name(), view, space.name() + " at " + who);
         }
@@ -154,6 +155,7 @@ final class Story {
         Model.View seen = view(author, space);
         Model.Edit edit = model.edit(author, space.name());
         edit.pictures = pictures;
+        edit.isUnauthorized = isClient && model.access(author, space.name()) != Access.WRITE;
         world.note(() -> author + " writes " + edit.word + " on " + seen.done());
         boolean isTorn = !model.isExact(space.name(), seen);
         Runnable change = () -> Edits.make(edit, space, seen, isTorn, random);

@@ -41,6 +41,9 @@ final class World implements AutoCloseable {
             return true;
         }
 
+        /** Sees each server when it has started. */
+        default void started(Run server) {}
+
         /** Sees each frame that a server sends, with a character for each byte. */
         default void sent(String user, String bytes) {}
     }
@@ -149,6 +152,7 @@ final class World implements AutoCloseable {
                             .clock(agenda))
                     .build();
             run.every(100, endpoint::tick);
+            application.started(run);
         }
     }
 
