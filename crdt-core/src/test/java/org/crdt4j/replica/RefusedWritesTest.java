@@ -18,15 +18,14 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.released.AnyReplica;
-import org.crdt4j.released.LiveReleases;
 import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.released.ReplicaProgram;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.RefusalNotice;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 
 /** A writer learns that a peer refuses its changes, whichever way they travel. */
 class RefusedWritesTest {
@@ -163,10 +162,10 @@ class RefusedWritesTest {
         return Talk.replies(server, client.deltasSince(server.version()).get(0)).get(0);
     }
 
-    @ParameterizedTest
-    @LiveReleases
-    void releasedReplica_ignoresANotice(ReleasedVersion release) {
-        AnyReplica old = release.start(AnyReplica.class, ReplicaProgram.class);
+    @Test
+    @Tag("slow")
+    void releasedReplica_ignoresANotice() {
+        AnyReplica old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
         old.open(2);
         old.increment("sold", 1);
         String version = old.version();

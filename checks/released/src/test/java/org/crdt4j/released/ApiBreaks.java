@@ -8,6 +8,7 @@ import japicmp.model.JApiBehavior;
 import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiCompatibilityChangeType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -93,9 +94,11 @@ final class ApiBreaks {
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 
+    /* A method that a superclass has lost is reported for that class, and not again for each subclass. */
     private static Stream<String> named(String name, JApiCompatibility element) {
         return element.getCompatibilityChanges().stream()
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
+                .filter(change -> change.getType() != JApiCompatibilityChangeType.METHOD_REMOVED_IN_SUPERCLASS)
                 .map(change -> change.getType() + " " + name);
     }
 }

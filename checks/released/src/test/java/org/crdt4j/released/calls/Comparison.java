@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -56,6 +57,7 @@ public final class Comparison {
     public static List<Difference> between(AnyCalls older, AnyCalls newer, Path api, String subjects, int seeds)
             throws IOException {
         Set<String> released = methodsIn(api);
+        released.removeIf(Comparison::isGone);
         newer.use(released);
         List<String> chosen = older.use(released).stream()
                 .filter(name -> name.matches(subjects))
@@ -134,6 +136,20 @@ public final class Comparison {
             complaints.add(alike.size() + " not listed, such as " + shortest);
         }
         return complaints;
+    }
+
+    /* Both versions have to draw from the same methods. ReleasedApiTest accounts for those that today's classes lack. */
+    private static boolean isGone(String method) {
+        String[] ownerAndSignature = method.split("#", 2);
+        try {
+            Class<?> owner = Class.forName(ownerAndSignature[0], false, Comparison.class.getClassLoader());
+            return !ownerAndSignature[1].startsWith("<init>")
+                    && Stream.of(owner.getMethods()).map(Methods::signatureOf).noneMatch(ownerAndSignature[1]::equals);
+        } catch (ClassNotFoundException removed) {
+            return true;
+        } catch (NoClassDefFoundError needsAnOptionalLibrary) {
+            return false;
+        }
     }
 
     private static Set<String> methodsIn(Path api) throws IOException {

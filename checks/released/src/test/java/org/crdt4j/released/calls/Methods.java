@@ -56,7 +56,7 @@ final class Methods {
         return List.of(method.getExceptionTypes()).contains(InterruptedException.class);
     }
 
-    private static String signatureOf(Method method) {
+    static String signatureOf(Method method) {
         return Stream.of(method.getParameterTypes())
                 .map(Class::descriptorString)
                 .collect(Collectors.joining("", method.getName() + "(", ")"));

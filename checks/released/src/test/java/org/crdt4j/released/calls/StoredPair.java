@@ -23,6 +23,9 @@ import org.crdt4j.replica.Storage;
 
 /** Objects in two replicas with storages and random settings, which use each way to exchange changes. */
 final class StoredPair implements Pair {
+    /** Stands among the callbacks of the first step if the replicas have a time to live. */
+    static final String EXPIRES = "timeToLive";
+
     private static final List<String> PREFIXES = List.of("", CallsProgram.NAME, "other");
     private static final Limits SMALL =
             Limits.defaults().withMaxValueBytes(8_192).withMaxMessageBytes(32_768);
@@ -55,6 +58,7 @@ final class StoredPair implements Pair {
             Duration time = dice.limit();
             if (expires && !dice.oneIn(4)) {
                 settings.add(builder -> builder.timeToLive(prefix, time));
+                callbacks.add(EXPIRES);
             }
         }
         if (dice.oneIn(3)) {
