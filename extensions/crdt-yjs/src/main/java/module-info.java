@@ -8,4 +8,7 @@ module org.crdt4j.yjs {
 
     exports org.crdt4j.yjs;
     exports org.crdt4j.yjs.endpoint;
+
+    provides org.crdt4j.spaces.DeletionRecorder with
+            org.crdt4j.yjs.endpoint.SpaceDeletions;
 }

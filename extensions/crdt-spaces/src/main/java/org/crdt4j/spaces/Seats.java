@@ -19,12 +19,14 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.AuthorMarks;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
 
 /** What the server for editors needs of open spaces. Thread-safe. */
 @InternalApi
@@ -38,15 +40,36 @@ public final class Seats {
 
     private final SpaceHost host;
     private final LoadedSpaces loadedSpaces;
+    private final DocumentSpaces documents;
     private final AuthorMarks authorMarks;
     private final long sender = ThreadLocalRandom.current().nextLong();
 
     /** Registers a type with the spaces, since snapshots are made without a handle that could name it. */
     public Seats(Spaces spaces, CrdtType<?, ?, ?> type) {
-        loadedSpaces = spaces.engine.spaces;
-        host = spaces.engine.host;
-        authorMarks = spaces.engine.spaces.writer.authorMarks;
+        this(spaces.engine);
         host.settings().configurations().add(replica -> replica.type(type));
+    }
+
+    Seats(Engine engine) {
+        loadedSpaces = engine.spaces;
+        host = engine.host;
+        documents = engine.documents;
+        authorMarks = engine.spaces.writer.authorMarks;
+    }
+
+    /** {@return the seats of the spaces that a space belongs to, or null on a device} */
+    public static @Nullable Seats atServer(Space space) {
+        return space.engine.client == null ? new Seats(space.engine) : null;
+    }
+
+    /** {@return whether the calling thread is inside a transaction of a space, or another call that holds its lock} */
+    public static boolean isInsideASpace() {
+        return Caller.isInsideASpace();
+    }
+
+    /** {@return the store of the spaces} */
+    public Store store() {
+        return host.store();
     }
 
     /** Declares that the heap of the spaces with a prefix cannot be estimated from their stored size. They are then decoded one at a time. */
@@ -98,9 +121,28 @@ public final class Seats {
         });
     }
 
-    /** Calls a listener with the name of each space that this process is about to delete. It may block, and what it throws fails the deletion. */
-    public Subscription beforeDeletion(Consumer<String> listener) {
-        return host.beforeDeletion(listener);
+    /**
+     * Notes in the store that the spaces with a prefix are documents, so that every process treats their deletion accordingly.
+     *
+     * @param recorder takes the place of the service in this process
+     */
+    public void declareDocuments(String prefix, DeletionRecorder recorder) {
+        documents.declare(prefix, recorder);
+    }
+
+    /** {@return whether a space has the default prefix of documents, or one that any process has declared} */
+    public boolean isDocument(String space) {
+        return documents.isDocument(space);
+    }
+
+    /** {@return whether a name is closed to editors, because its space was deleted without a record before some generation} */
+    public boolean isClosed(String space, int generation) {
+        return documents.isClosed(space, generation);
+    }
+
+    /** Opens a {@linkplain #isClosed closed} name to editors again. */
+    public void reopen(String space) {
+        documents.reopen(space);
     }
 
     /** Sends at most {@link #MAX_SIGNAL_BYTES} to the other instances on the same store. They are never stored, and may get lost. */

@@ -4,7 +4,6 @@ package org.crdt4j.spaces.host;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.replica.Replica;
@@ -38,7 +37,6 @@ public final class SpaceHost implements Archive.Host {
     private final Signals signals;
     private final Copies copies;
     private final StoredClasses classes;
-    private final List<Consumer<String>> deletionListeners = new CopyOnWriteArrayList<>();
 
     public SpaceHost(
             Settings settings, Store store, Leases leases, LoadedSpaces spaces, Threads threads, Signals signals) {
@@ -180,17 +178,6 @@ public final class SpaceHost implements Archive.Host {
             ClientsMark.set(store, loaded.name(), loaded.generation().number());
             loaded.hasClients = true;
         }
-    }
-
-    /** Registers a listener for {@link #announceDeletion}. */
-    public Subscription beforeDeletion(Consumer<String> listener) {
-        deletionListeners.add(listener);
-        return () -> deletionListeners.remove(listener);
-    }
-
-    /** Tells the listeners, on this thread, that this process is about to delete a space. */
-    public void announceDeletion(String space) {
-        deletionListeners.forEach(listener -> listener.accept(space));
     }
 
     /** Writes marks in one commit. */

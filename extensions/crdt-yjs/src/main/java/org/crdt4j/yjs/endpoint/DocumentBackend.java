@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.deletion.DeletionRecord;
 
 /** Where the document of a room is kept, and how the room reaches those of other processes. Thread-safe. */
 interface DocumentBackend {
@@ -32,6 +33,11 @@ interface DocumentBackend {
 
     /** Returns what is recorded of the deleted documents of this name. This may wait for the store. */
     DeletionRecord deletionRecord();
+
+    /** Returns whether the name is closed to editors, because a deletion could leave no record. This may wait for the store. */
+    default boolean isNameClosed() {
+        return false;
+    }
 
     /** Returns whether a deletion can arrive before its record. */
     default boolean mayGetRecordLate() {

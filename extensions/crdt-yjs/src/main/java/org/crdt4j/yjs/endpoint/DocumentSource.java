@@ -15,7 +15,10 @@ interface DocumentSource {
 
     ReplicatedYDocument document(String name);
 
-    /** Removes the record of the deleted documents of a name. */
+    /** Returns whether a name has the record of a deletion, or is closed for lack of one. */
+    boolean wasDeleted(String name);
+
+    /** Removes the record of the deleted documents of a name, and opens the name if it is closed. */
     void forgetDeletions(String name);
 
     /** Sends a stateless message to the other processes, if that is possible. */

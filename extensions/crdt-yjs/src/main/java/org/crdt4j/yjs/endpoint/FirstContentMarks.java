@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.wire.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,16 +29,7 @@ final class FirstContentMarks {
 
     /** Returns the name of the mark for the edits that are in effect in a document. */
     static String nameOf(YDocument document) {
-        return PREFIX + digestOf(document.appliedEdits());
-    }
-
-    /** Returns the SHA-256 of some bytes in hexadecimal digits. */
-    static String digestOf(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java platform has SHA-256", missing);
-        }
+        return PREFIX + Sha256.hexOf(document.appliedEdits());
     }
 
     /** Writes the mark of a draft, and returns the generation of the space. Call it before the draft is stored. */

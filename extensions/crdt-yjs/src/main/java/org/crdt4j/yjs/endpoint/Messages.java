@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
+import org.crdt4j.yjs.wire.StateVectors;
 
 /** The messages of y-websocket, and those that Hocuspocus adds. There, each follows the address of its document. */
 final class Messages {
@@ -108,11 +109,6 @@ final class Messages {
 
     /** Decodes a state vector. */
     static Map<Long, Integer> clocksOf(byte[] stateVector) {
-        ByteInput in = new ByteInput(stateVector);
-        Map<Long, Integer> clocks = new HashMap<>();
-        for (int left = in.size(); left > 0; left--) {
-            clocks.put(in.number(), in.count());
-        }
-        return clocks;
+        return StateVectors.clocksOf(stateVector);
     }
 }

@@ -8,7 +8,7 @@ import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
 
 /**
- * The latest clients that have opened a document under a name that was deleted without a {@link DeletionRecord}. If one returns with
+ * The latest clients that have opened a document under a name that was deleted without a record. If one returns with
  * edits of which none is stored, only this tells it from a page with the deleted document. Thread-safe.
  */
 final class Newcomers {

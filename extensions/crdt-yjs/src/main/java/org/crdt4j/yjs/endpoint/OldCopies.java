@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.crdt4j.yjs.UpdateSize;
 import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.deletion.DeletionRecord;
 
 /**
  * Recognises the browsers that have a copy of a deleted document with the name of a room. Immutable.

@@ -8,6 +8,8 @@ import java.util.function.LongSupplier;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.deletion.DeletionRecord;
+import org.crdt4j.yjs.deletion.RecordsInObjects;
 
 /** A document as an object of a replica. Its storage has a change before the mutator returns, and before listeners hear of it. */
 final class ReplicaBackend implements DocumentBackend {
@@ -46,7 +48,7 @@ final class ReplicaBackend implements DocumentBackend {
 
     @Override
     public DeletionRecord deletionRecord() {
-        return new DeletionRecords.InReplica(replica).read(named.name());
+        return RecordsInObjects.read(replica, named.name());
     }
 
     @Override

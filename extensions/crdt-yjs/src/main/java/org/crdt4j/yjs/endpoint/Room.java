@@ -14,6 +14,7 @@ import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YChange;
+import org.crdt4j.yjs.deletion.DeletionRecord;
 import org.jspecify.annotations.Nullable;
 
 /** A document that is open in browsers here, and their sessions. It ends with the last of them, or when the document is deleted. Thread-safe. */
@@ -28,6 +29,10 @@ final class Room {
     final ReplicatedYDocument document;
     final Growth growth;
     final Renewals renewals;
+
+    /** Such a room refuses its editors and asks for no first content. The next editor opens another, which looks at the store again. */
+    final boolean isNameClosed;
+
     final List<YSession> sessions = new CopyOnWriteArrayList<>();
     private final Outbox outbox;
     private final WaitingPresence waitingPresence = new WaitingPresence();
@@ -63,7 +68,10 @@ final class Room {
         try {
             this.document = rooms.configured(backend.named()).untilDeleted();
             this.oldCopies = readRecord();
-            backend.begin();
+            this.isNameClosed = backend.isNameClosed();
+            if (!isNameClosed) {
+                backend.begin();
+            }
             this.growth = new Growth(document, rooms.limits, rooms.memory, backend::hasRoom);
             this.others = backend.onPresence(this::takeFromOthers);
         } catch (RuntimeException | Error failure) {
@@ -75,6 +83,7 @@ final class Room {
     /** Returns whether the document is still the present one of its name; the listener may be called later. */
     boolean isCurrent() {
         return closeCode == 0
+                && !isNameClosed
                 && backend.closeCode() == 0
                 && document.generation() == backend.named().generation();
     }

@@ -42,6 +42,7 @@ final class Rooms {
     private final AtomicBoolean hasLoggedLargeAwareness = new AtomicBoolean();
     private final AtomicBoolean hasLoggedFullSocket = new AtomicBoolean();
     private final AtomicBoolean hasLoggedOldCopy = new AtomicBoolean();
+    private final AtomicBoolean hasLoggedClosedName = new AtomicBoolean();
 
     Rooms(Function<String, DocumentBackend> backends, YLimits limits, LongSupplier nanoTime) {
         this.backends = backends;
@@ -193,8 +194,20 @@ final class Rooms {
                     () -> "a page is refused with code 4410, because it has edits of the deleted document '" + name
                             + "'. It has to discard its local copy. If these edits are a template that each page applies,"
                             + " give that template to the server as first content. If the page restores saved bytes on purpose,"
-                            + " as from a trash bin, restore them at the server, or call forgetDeletions first."
+                            + " restore them at the server, or call forgetDeletions first."
                             + " Further such refusals are not logged");
+        }
+    }
+
+    /** Logs the first page that is refused because the name of its document is closed. */
+    void logClosedName(String name) {
+        if (!hasLoggedClosedName.getAndSet(true)) {
+            YSession.LOGGER.log(
+                    Level.WARNING,
+                    () -> "all pages of the document '" + name + "' are refused with code 4410, because its space was"
+                            + " deleted without a record of its edits. Use a new name, or call forgetDeletions, after which"
+                            + " a local copy can bring the document back. A process that deletes documents leaves that record"
+                            + " if it has crdt-yjs as a dependency. Further such refusals are not logged");
         }
     }
 

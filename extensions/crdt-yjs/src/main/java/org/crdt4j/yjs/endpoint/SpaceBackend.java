@@ -3,11 +3,14 @@ package org.crdt4j.yjs.endpoint;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.Seats;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.deletion.DeletionRecord;
+import org.crdt4j.yjs.deletion.RecordsInStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SpaceBackend implements DocumentBackend {
 
     /** The name of the document in its space. */
-    static final String OBJECT = "document";
+    static final String OBJECT = RecordsInStore.DOCUMENT;
 
     private final Seats.Seat seat;
     private final ReplicatedYDocument named;
@@ -25,6 +28,7 @@ final class SpaceBackend implements DocumentBackend {
     private final Supplier<Subscription> signals;
     private final @Nullable Supplier<FirstContent.Request> askForContent;
     private final Supplier<DeletionRecord> storedRecord;
+    private final BooleanSupplier isNameClosed;
 
     /* This is set within the constructor of the room. */
     private FirstContent.@Nullable Request firstContent;
@@ -34,9 +38,11 @@ final class SpaceBackend implements DocumentBackend {
             Seats.Seat seat,
             @Nullable Supplier<FirstContent.Request> askForContent,
             Supplier<DeletionRecord> storedRecord,
+            BooleanSupplier isNameClosed,
             SignalledPresence presence,
             Supplier<Subscription> signals) {
         this.storedRecord = storedRecord;
+        this.isNameClosed = isNameClosed;
         this.askForContent = askForContent;
         this.seat = seat;
         this.named = ReplicatedYDocument.of(seat.replica(), OBJECT);
@@ -86,6 +92,11 @@ final class SpaceBackend implements DocumentBackend {
     @Override
     public DeletionRecord deletionRecord() {
         return storedRecord.get();
+    }
+
+    @Override
+    public boolean isNameClosed() {
+        return isNameClosed.getAsBoolean();
     }
 
     @Override

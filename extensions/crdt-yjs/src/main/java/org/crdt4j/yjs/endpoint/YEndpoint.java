@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.yjs.deletion.RecordsInObjects;
 
 /**
  * Lets browsers edit the documents of a replica: the server side of {@code y-websocket}. It has no sockets and no threads. A web server
@@ -23,6 +24,7 @@ public final class YEndpoint<U> {
     static final LongSupplier CLOCK = System::nanoTime;
 
     private final BiFunction<? super String, ? super U, YAccess> access;
+    private final Replica replica;
     private final Rooms rooms;
 
     /**
@@ -52,7 +54,7 @@ public final class YEndpoint<U> {
             BiFunction<? super String, ? super U, YAccess> access,
             YLimits limits,
             LongSupplier nanoTime) {
-        Objects.requireNonNull(replica, "replica");
+        this.replica = Objects.requireNonNull(replica, "replica");
         this.access = Objects.requireNonNull(access, "access");
         this.rooms = new Rooms(document -> new ReplicaBackend(replica, document, nanoTime), limits, nanoTime);
     }
@@ -76,6 +78,17 @@ public final class YEndpoint<U> {
             session.sender.closeAfter(error);
         }
         return session;
+    }
+
+    /**
+     * Removes the record of the deleted documents of a name, as {@link YEditors#forgetDeletions} does. <b>A page whose local copy arrives
+     * after it has connected can then bring such a document back.</b>
+     *
+     * @param document the name of the document in the replica
+     * @since 2.0.0
+     */
+    public void forgetDeletions(String document) {
+        RecordsInObjects.remove(replica, document);
     }
 
     /**

@@ -90,6 +90,10 @@ public final class YSession implements AutoCloseable {
         if (editor.access == YAccess.NONE) {
             sender.close(FORBIDDEN, "no access to this document");
             return;
+        } else if (room.isNameClosed) {
+            room.rooms.logClosedName(room.name);
+            sender.close(DELETED, "the document was deleted");
+            return;
         }
         guard(() -> {
             if (protocol == Protocol.Y_WEBSOCKET) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 final class DeletedDocumentsTest {
 
     private static final String PAGE = "page";
+    private static final String RECORD = "yjs-deleted/1/page";
 
     private final Replica dublin =
             Replica.builder("dublin").type(ReplicatedYDocument.type()).open();
@@ -70,7 +71,7 @@ final class DeletedDocumentsTest {
         assertEquals(0, inMadrid.sessions(PAGE));
         for (Replica replica : List.of(dublin, madrid)) {
             assertEquals("", text(replica));
-            assertEquals(Set.of(), replica.names());
+            assertEquals(Set.of(RECORD), replica.names());
         }
     }
 
@@ -93,6 +94,23 @@ final class DeletedDocumentsTest {
         bob.type(" offline");
         assertEquals(0, Browser.open(inDublin, PAGE, "bob", bob.document).closeCode);
         assertEquals("New offline", text(dublin));
+    }
+
+    @Test
+    void copyThatIsReadLate_isRefused_untilTheDeletionIsForgotten() {
+        Browser ann = Browser.open(inDublin, PAGE, "ann");
+        ann.type("Hello");
+        byte[] copy = Messages.sync(Messages.UPDATE, ann.document.encode());
+        page(dublin).delete();
+
+        Browser late = Browser.open(inDublin, PAGE, "ann");
+        late.session().receive(copy);
+        assertEquals(YSession.DELETED, late.closeCode);
+        assertEquals("", text(dublin));
+
+        inDublin.forgetDeletions(PAGE);
+        Browser.open(inDublin, PAGE, "ann").session().receive(copy);
+        assertEquals("Hello", text(dublin));
     }
 
     @Test
@@ -158,6 +176,6 @@ final class DeletedDocumentsTest {
         page(dublin).delete();
         assertThrows(DeletedDocumentException.class, () -> write(first, "late"));
         assertThrows(DeletedDocumentException.class, () -> first.read(YDocument::value));
-        assertEquals(Set.of(), dublin.names());
+        assertEquals(Set.of(RECORD), dublin.names());
     }
 }

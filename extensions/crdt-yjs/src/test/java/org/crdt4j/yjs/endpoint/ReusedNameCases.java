@@ -3,11 +3,14 @@ package org.crdt4j.yjs.endpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.crdt4j.testing.CapturedLog;
+import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +34,12 @@ abstract class ReusedNameCases {
 
     /** Deletes the document as a server of 1.2.0 does. */
     abstract void deleteWithoutARecord();
+
+    /** Deletes the document with a handle that the editors have not made. */
+    abstract void deleteWithOwnHandle();
+
+    /** Runs code on the document in a transaction at Dublin. */
+    abstract void inTransaction(Consumer<ReplicatedYDocument> code);
 
     abstract void closeProcesses();
 
@@ -124,6 +133,68 @@ abstract class ReusedNameCases {
         assertRefusedInBothOrders(latest);
         assertRefused(new Page(madrid, NAME, "reader").saved().load(latest));
         assertEquals("", text());
+    }
+
+    @Test
+    void deletionByAnotherHandle_refusesTheCopies_andAdmitsANewPage() {
+        byte[] copy = copyAfterTyping("secret");
+        deleteWithOwnHandle();
+        settle();
+
+        assertTrue(madrid.wasDeleted(NAME));
+        assertRefusedInBothOrders(copy);
+        assertAdmitted(writingBeforeItConnects("new"));
+        assertEquals("new", text());
+    }
+
+    @Test
+    void deletionInATransaction_refusesTheCopies_alsoBetweenOtherDeletions() {
+        byte[] first = copyAfterTyping("first");
+        delete();
+        byte[] second = copyAfterTyping("second");
+        inTransaction(ReplicatedYDocument::delete);
+        settle();
+        assertRefusedInBothOrders(second);
+        assertAdmitted(writingBeforeItConnects("third")).leave();
+        settle();
+        delete();
+
+        assertRefusedInBothOrders(first);
+        assertRefusedInBothOrders(second);
+        assertAdmitted(writingBeforeItConnects("fourth"));
+        assertEquals("fourth", text());
+    }
+
+    @Test
+    void recordOfATransaction_isRemovedLikeAnyOther() {
+        byte[] saved = copyAfterTyping("kept");
+        inTransaction(ReplicatedYDocument::delete);
+        settle();
+        Page restoring = new Page(madrid, NAME, "writer").saved();
+        assertTrue(madrid.wasDeleted(NAME));
+
+        dublin.forgetDeletions(NAME);
+        settle();
+
+        assertFalse(madrid.wasDeleted(NAME));
+        assertAdmitted(restoring.load(saved));
+        assertEquals("kept", text());
+    }
+
+    @Test
+    void transactionThatFails_leavesTheDocumentAndNoRecord() {
+        byte[] copy = copyAfterTyping("kept");
+
+        assertThrows(
+                IllegalStateException.class,
+                () -> inTransaction(document -> {
+                    document.delete();
+                    throw new IllegalStateException("not now");
+                }));
+
+        assertEquals("kept", text());
+        assertFalse(madrid.wasDeleted(NAME));
+        assertAdmitted(late(madrid, copy));
     }
 
     @Test
@@ -299,7 +370,7 @@ abstract class ReusedNameCases {
         Page restoring = new Page(madrid, NAME, "writer").saved();
         try (CapturedLog log = new CapturedLog("org.crdt4j.yjs")) {
             assertRefused(late(madrid, saved));
-            assertEquals(1, log.with("trash bin", "forgetDeletions").size());
+            assertEquals(1, log.with("saved bytes", "forgetDeletions").size());
         }
 
         dublin.forgetDeletions(NAME);

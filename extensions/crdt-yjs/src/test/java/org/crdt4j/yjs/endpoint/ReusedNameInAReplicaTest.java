@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.junit.jupiter.api.Test;
@@ -33,8 +34,18 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        ReplicatedYDocument.of(replicas.get(0), "doc/" + NAME).delete();
+        replicas.get(0).object("doc/" + NAME, ReplicatedYDocument.type()).delete();
         settle();
+    }
+
+    @Override
+    void deleteWithOwnHandle() {
+        ReplicatedYDocument.of(replicas.get(0), "doc/" + NAME).delete();
+    }
+
+    @Override
+    void inTransaction(Consumer<ReplicatedYDocument> code) {
+        replicas.get(0).update(tx -> code.accept(ReplicatedYDocument.of(tx, "doc/" + NAME)));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
@@ -13,6 +14,8 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.deletion.DeletionRecord;
+import org.crdt4j.yjs.deletion.RecordsInStore;
 import org.junit.jupiter.api.Test;
 
 /** The document is deleted within its space. */
@@ -35,8 +38,18 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        ReplicatedYDocument.of(first().space(SPACE), "document").delete();
+        first().space(SPACE).object("document", ReplicatedYDocument.type()).delete();
         settle();
+    }
+
+    @Override
+    void deleteWithOwnHandle() {
+        ReplicatedYDocument.of(processes.start().space(SPACE), "document").delete();
+    }
+
+    @Override
+    void inTransaction(Consumer<ReplicatedYDocument> code) {
+        first().space(SPACE).update(tx -> code.accept(ReplicatedYDocument.of(tx, "document")));
     }
 
     @Override
@@ -113,11 +126,11 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
     void recordOfADeletionThatDidNotHappen_refusesNoPage() {
         copyAfterTyping("first");
         delete();
-        DeletionRecords records = new DeletionRecords.InStore(first().spaces());
         ReplicatedYDocument document = ReplicatedYDocument.of(first().space(SPACE), "document");
         int ofSpace = processes.store.heads(List.of(SPACE)).get(SPACE).generation();
         byte[] stateVector = {1, 42, 6};
-        records.add(
+        RecordsInStore.add(
+                processes.store,
                 SPACE,
                 DeletionRecord.of(new DeletionRecord.Generation(ofSpace, document.generation()), stateVector, false));
 
@@ -125,7 +138,7 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
     }
 
     @Test
-    void recordThatCannotBeWritten_doesNotPreventTheDeletion() {
+    void recordThatTheStoreRefuses_isStoredWithTheDeletion() {
         byte[] copy = copyAfterTyping("secret");
         first().line().holdBefore("mark").fail();
 
@@ -133,7 +146,22 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
 
         assertEquals("", text());
         assertEquals(List.of(), records());
-        assertRefused(early(madrid, copy));
+        assertRefusedInBothOrders(copy);
+    }
+
+    @Test
+    void documentsThatEditorsCannotOpen_getNoRecord() {
+        Space other = first().space("boards/1");
+        Space space = first().space(SPACE);
+        ReplicatedYDocument.of(other, "document").apply(template(1));
+        ReplicatedYDocument.of(space, "sketch").apply(template(1));
+
+        ReplicatedYDocument.of(other, "document").delete();
+        space.update(tx -> ReplicatedYDocument.of(tx, "sketch").delete());
+
+        assertEquals(List.of(), records());
+        assertEquals(List.of(), other.names("", "", 10));
+        assertEquals(List.of(), space.names("", "", 10));
     }
 
     @Test

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.yjs.endpoint;
+package org.crdt4j.yjs.deletion;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HexFormat;
 import java.util.Map;
 import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.yjs.endpoint.DeletionRecord.Generation;
+import org.crdt4j.yjs.deletion.DeletionRecord.Generation;
 import org.crdt4j.yjs.wire.ByteOutput;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,25 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.yjs.endpoint;
+package org.crdt4j.yjs.deletion;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
-import org.crdt4j.yjs.ReplicatedYDocument;
+import java.util.function.Supplier;
+import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
+import org.crdt4j.yjs.wire.StateVectors;
 
 /**
  * The state vectors that the deleted documents of one name had. Immutable.
  *
  * <p>A document is added just before its deletion, which may still fail. So its entry counts only for later generations.
  */
-final class DeletionRecord {
+public final class DeletionRecord {
 
-    static final DeletionRecord EMPTY = new DeletionRecord(new TreeMap<>());
+    public static final DeletionRecord EMPTY = new DeletionRecord(new TreeMap<>());
 
     /** The most deletions and clients in a record, counted together. */
     static final int MAX_ENTRIES = 20_000;
@@ -27,12 +30,14 @@ final class DeletionRecord {
     /** The client ID for a template that every page applies by itself. Having its edits does not show that a page has had a document. */
     static final long TEMPLATE_CLIENT = 0;
 
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.yjs");
+
     private static final int FORMAT = 1;
     private static final int WITH_SPACE = 1;
     private static final int PARTIAL = 2;
 
     /** Tells the documents of one name apart, by how often their space and then the document within that space were deleted. */
-    record Generation(int ofSpace, long ofDocument) implements Comparable<Generation> {
+    public record Generation(int ofSpace, long ofDocument) implements Comparable<Generation> {
 
         static final Generation FIRST = new Generation(0, 0);
 
@@ -74,25 +79,15 @@ final class DeletionRecord {
         this.deletions = deletions;
     }
 
-    /** Returns the record of a document that is about to be deleted, alone or with its space. It is empty if there is nothing to delete. */
-    static Optional<DeletionRecord> of(ReplicatedYDocument document, int generationOfSpace, boolean isWithSpace) {
-        return document.read(content -> {
-            if (!isWithSpace && FirstContent.isUnwritten(content) && !content.isWaiting()) {
-                return Optional.<DeletionRecord>empty();
-            }
-            Generation generation = new Generation(generationOfSpace, document.generation());
-            return Optional.of(of(generation, content.stateVector(), isWithSpace));
-        });
-    }
-
-    static DeletionRecord of(Generation generation, byte[] stateVector, boolean isWithSpace) {
-        Map<Long, Integer> clocks = Messages.clocksOf(stateVector);
+    /** Returns the record of a document that is about to be deleted, alone or with its space. */
+    public static DeletionRecord of(Generation generation, byte[] stateVector, boolean isWithSpace) {
+        Map<Long, Integer> clocks = StateVectors.clocksOf(stateVector);
         clocks.remove(TEMPLATE_CLIENT);
         return bounded(new TreeMap<>(Map.of(generation, new Deletion(isWithSpace ? WITH_SPACE : 0, clocks))));
     }
 
     /** Returns what both records have. If that is too much, the oldest deletions are left out. */
-    DeletionRecord merge(DeletionRecord other) {
+    public DeletionRecord merge(DeletionRecord other) {
         NavigableMap<Generation, Deletion> both = new TreeMap<>(deletions);
         other.deletions.forEach((generation, deletion) -> both.merge(generation, deletion, Deletion::merge));
         return bounded(both);
@@ -115,8 +110,21 @@ final class DeletionRecord {
         return new DeletionRecord(deletions);
     }
 
+    /** Returns the deletions that a space has among its objects as those of one generation of that space. */
+    public DeletionRecord inSpace(int generationOfSpace) {
+        NavigableMap<Generation, Deletion> moved = new TreeMap<>();
+        deletions.forEach((generation, deletion) ->
+                moved.put(new Generation(generationOfSpace, generation.ofDocument), deletion));
+        return new DeletionRecord(moved);
+    }
+
+    /** Returns whether this has any document before a generation. */
+    public boolean hasDeletionBefore(Generation present) {
+        return !deletions.headMap(present).isEmpty();
+    }
+
     /** Returns the highest clock of each client in the documents before a generation. */
-    Map<Long, Integer> clocksBefore(Generation present) {
+    public Map<Long, Integer> clocksBefore(Generation present) {
         Map<Long, Integer> clocks = new HashMap<>();
         for (Deletion deletion : deletions.headMap(present).values()) {
             deletion.clocks.forEach((client, clock) -> clocks.merge(client, clock, Math::max));
@@ -125,7 +133,7 @@ final class DeletionRecord {
     }
 
     /** Returns whether this has all clients of all documents before a generation. */
-    boolean isCompleteBefore(Generation present) {
+    public boolean isCompleteBefore(Generation present) {
         Generation next = Generation.FIRST;
         while (next.compareTo(present) < 0) {
             Deletion deletion = deletions.get(next);
@@ -140,7 +148,7 @@ final class DeletionRecord {
         return true;
     }
 
-    byte[] encode() {
+    public byte[] encode() {
         ByteOutput out = new ByteOutput().octet(FORMAT).number(deletions.size());
         deletions.forEach((generation, deletion) -> {
             out.number(generation.ofSpace).number(generation.ofDocument);
@@ -151,10 +159,23 @@ final class DeletionRecord {
         return out.toBytes();
     }
 
+    /** Decodes the stored record of a name. A damaged one is logged, and counts as none. */
+    public static DeletionRecord decodeOrIgnore(String name, Supplier<byte[]> bytes) {
+        try {
+            return decode(bytes.get());
+        } catch (CorruptDataException | IllegalArgumentException damaged) {
+            LOGGER.log(
+                    Level.WARNING,
+                    () -> "the record of the deletions of '" + name + "' is ignored, and forgetDeletions removes it: "
+                            + damaged.getMessage());
+            return EMPTY;
+        }
+    }
+
     /**
      * Decodes a record.
      *
-     * @throws org.crdt4j.error.CorruptDataException if it is damaged or has another format
+     * @throws CorruptDataException if it is damaged or has another format
      */
     static DeletionRecord decode(byte[] bytes) {
         ByteInput in = new ByteInput(bytes);
