@@ -108,8 +108,44 @@ final class MovingInTest {
 
             spaces.space("doc/notes").delete();
             Files.write(folder.resolve("notes"), source.encode());
+            forgetDeletions(spaces, "notes");
             assertEquals(1, YImport.into(spaces).fromFolder(folder).imported());
             assertEquals(Map.of("doc/notes", "Agenda"), texts(spaces));
+        }
+    }
+
+    private static void forgetDeletions(Spaces spaces, String name) {
+        try (YEditors editors =
+                YEditors.builder(spaces).access(request -> YGrant.none()).build()) {
+            editors.forgetDeletions(name);
+        }
+    }
+
+    @Test
+    void secondImport_skipsAndListsWhatWasDeletedHere_untilThatIsForgotten() throws Exception {
+        try (Spaces spaces = Spaces.builder("editors").store(new MemoryStore()).open()) {
+            byte[] agenda = type("Agenda");
+            for (String name : List.of("kept", "object", "space", "transaction")) {
+                Files.write(folder.resolve(name), agenda);
+            }
+            assertEquals(4, YImport.into(spaces).fromFolder(folder).imported());
+            ReplicatedYDocument.of(spaces.space("doc/object"), "document").delete();
+            spaces.space("doc/space").delete();
+            spaces.space("doc/transaction")
+                    .update(tx -> ReplicatedYDocument.of(tx, "document").delete());
+
+            YImport.Report report = YImport.into(spaces).fromFolder(folder);
+
+            assertEquals(Set.of("object", "space", "transaction"), report.deleted());
+            assertEquals(
+                    "0 imported, 1 unchanged, 0 refused; skipped because they were deleted here: [object, space, transaction]",
+                    report.toString());
+            for (String name : report.deleted()) {
+                ReplicatedYDocument document = ReplicatedYDocument.of(spaces.space("doc/" + name), "document");
+                assertEquals("", document.read(page -> page.text("t").value()));
+                forgetDeletions(spaces, name);
+            }
+            assertEquals(3, YImport.into(spaces).fromFolder(folder).imported());
         }
     }
 
@@ -124,6 +160,7 @@ final class MovingInTest {
             notes.update(page -> page.text("t").insert(0, "Old"));
             notes.delete();
             editors.document("notes").update(page -> page.text("t").insert(6, "!"));
+            editors.forgetDeletions("notes");
 
             Files.write(folder.resolve("notes"), type("Agenda"));
             Map<String, String> refused =

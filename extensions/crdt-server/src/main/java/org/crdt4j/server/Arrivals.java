@@ -34,6 +34,7 @@ final class Arrivals implements AutoCloseable {
     private final List<CompletableFuture<Void>> unconfirmed = new ArrayList<>();
     private final Map<String, String> refused = new HashMap<>();
     private final Set<String> full = new HashSet<>();
+    private final Set<String> deleted = new HashSet<>();
     private int imported;
     private int unchanged;
 
@@ -62,6 +63,10 @@ final class Arrivals implements AutoCloseable {
 
     void add(String name, List<Update> updates) {
         try {
+            if (editors.wasDeleted(name)) {
+                deleted.add(name);
+                return;
+            }
             ReplicatedYDocument document = isKeeping ? editors.document(name).keepingDeleted() : editors.document(name);
             byte[] whole = merged(document.read(YDocument::encode), updates);
             firstContent.check(
@@ -125,7 +130,7 @@ final class Arrivals implements AutoCloseable {
 
     YImport.Report finish() {
         awaitCommits();
-        return new YImport.Report(imported, unchanged, refused, full);
+        return new YImport.Report(imported, unchanged, refused, full, deleted);
     }
 
     private void awaitCommits() {

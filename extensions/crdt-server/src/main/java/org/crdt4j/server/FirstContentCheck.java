@@ -40,7 +40,8 @@ final class FirstContentCheck {
         boolean standsAlone = !source.isWaiting() && !Arrays.equals(source.stateVector(), NOTHING);
         if (standsAlone && Arrays.equals(source.updateSince(stateVector), source.updateSince(NOTHING))) {
             throw new IllegalArgumentException(
-                    "it has got first content here, which the import would double: keep it, or delete it and import again");
+                    "it has got first content here, which the import would double: keep it, or delete it,"
+                            + " call forgetDeletions and import again");
         }
     }
 

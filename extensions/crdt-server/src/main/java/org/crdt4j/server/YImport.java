@@ -27,8 +27,8 @@ import org.crdt4j.yjs.endpoint.YLimits;
  * Brings the documents of another Yjs server into the spaces of a {@link YServer}, which may be running. Immutable.
  *
  * <p>Each document is merged as one change, or refused by name. So an import can be repeated: it adds what is new at the source, and keeps
- * what was edited here. A document that was deleted here comes back. The methods return when all is stored, and throw the exceptions of
- * {@link org.crdt4j.spaces.Space#confirm} if that fails.
+ * what was edited here. It {@linkplain Report#deleted skips} the names that were deleted here. The methods return when all is stored, and
+ * throw the exceptions of {@link org.crdt4j.spaces.Space#confirm} if that fails.
  *
  * <p>The import refuses a document that is damaged, incomplete or in version 2 of the Yjs format. It also refuses one that has got its
  * content from the hook {@code firstContent} here, since the text would be there twice.
@@ -166,12 +166,14 @@ public final class YImport {
         private final int unchanged;
         private final Map<String, String> refused;
         private final Set<String> full;
+        private final Set<String> deleted;
 
-        Report(int imported, int unchanged, Map<String, String> refused, Set<String> full) {
+        Report(int imported, int unchanged, Map<String, String> refused, Set<String> full, Set<String> deleted) {
             this.imported = imported;
             this.unchanged = unchanged;
             this.refused = Collections.unmodifiableMap(new TreeMap<>(refused));
             this.full = Collections.unmodifiableSet(new TreeSet<>(full));
+            this.deleted = Collections.unmodifiableSet(new TreeSet<>(deleted));
         }
 
         /** {@return how many documents were new or had something new} */
@@ -194,9 +196,20 @@ public final class YImport {
             return full;
         }
 
+        /**
+         * Returns the names that were skipped, because a document of that name was deleted here. To import one nevertheless, call
+         * {@link org.crdt4j.yjs.endpoint.YEditors#forgetDeletions} and repeat the import.
+         *
+         * @since 2.0.0
+         */
+        public Set<String> deleted() {
+            return deleted;
+        }
+
         @Override
         public String toString() {
             return imported + " imported, " + unchanged + " unchanged, " + refused.size() + " refused"
+                    + (deleted.isEmpty() ? "" : "; skipped because they were deleted here: " + deleted)
                     + (full.isEmpty() ? "" : "; too large to edit without higher limits: " + full);
         }
     }
