@@ -2,9 +2,11 @@
 package org.crdt4j.spaces;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
@@ -24,6 +27,9 @@ import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.AuthorMarks;
 import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.protocol.Output;
+import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.store.AccessLog;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +149,19 @@ public final class Seats {
     /** Opens a {@linkplain #isClosed closed} name to editors again. */
     public void reopen(String space) {
         documents.reopen(space);
+    }
+
+    /** Returns a new reader and writer of the changes of access for the spaces with a prefix. It throws once the spaces are closed. */
+    public AccessLog accessLog(String prefix, LongSupplier nanoTime) {
+        String topic = Long.toHexString(new Output().text(prefix).hash());
+        return new AccessLog(host::store, Secrets.SPACE, topic, nanoTime);
+    }
+
+    /** Returns how often the store has to be asked for what other processes have written; empty if there can be no others. */
+    public Optional<Duration> pollInterval() {
+        return host.store().isExclusive()
+                ? Optional.empty()
+                : Optional.of(host.settings().poll());
     }
 
     /** Sends at most {@link #MAX_SIGNAL_BYTES} to the other instances on the same store. They are never stored, and may get lost. */

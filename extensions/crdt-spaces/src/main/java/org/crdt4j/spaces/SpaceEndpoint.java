@@ -74,8 +74,9 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
     }
 
     /**
-     * Lets the clients of all servers learn at once that access to a space was granted or revoked. A revoked user gets nothing more even
-     * without this call, but keeps the space until its next change or {@linkplain Builder#recheckEvery check}.
+     * Lets the clients of all servers learn that access to a space was granted or revoked. The request is stored, so a server without
+     * notifications finds it within {@link SpacesBuilder#pollEvery}. A revoked user gets no more changes even without this call, but keeps
+     * the space until its next change or {@linkplain Builder#recheckEvery check}. For that reason, a failure of the store is only logged.
      */
     public void accessChanged(String space) {
         hub.accessChanged(Store.checkName(space));
@@ -83,7 +84,8 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
 
     /**
      * Checks the tokens and the access of all clients of this server again. After a logout, this ends the connections that the authenticator
-     * then turns away. The principal of a handshake stays as it was when its socket was opened.
+     * then turns away. The principal of a handshake stays as it was when its socket was opened. The other servers follow at their next
+     * {@linkplain Builder#recheckEvery check}.
      */
     public void accessChanged() {
         hub.accessChanged();

@@ -27,6 +27,7 @@ import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.store.AccessLog;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.threads.LogLimit;
@@ -69,6 +70,7 @@ public final class Hub implements SocketEndpoint {
     private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> connectionsByUser = new ConcurrentHashMap<>();
     private final Map<String, Set<Watch>> watchers = new ConcurrentHashMap<>();
+    private final AccessLog accessLog;
     private final Store.Subscription news;
     private final Subscription replacements;
     private final AtomicLong ticks = new AtomicLong();
@@ -92,6 +94,7 @@ public final class Hub implements SocketEndpoint {
         largeDownloads = new DownloadQueue(budget.largeDownloads(ofAConnection), ofAConnection);
         fences = new UploadFences(this, spaces.threads().connections);
         signer = new VersionSigner(spaces.store());
+        accessLog = new AccessLog(spaces::store, Secrets.SPACE, "devices", System::nanoTime);
         pollSoon = SerialQueue.afresh(spaces.threads().connections).coalescing(this::poll);
         news = spaces.store().listen(new News());
         /* Until a restore is noticed, a copy may have been served with a tag of the restored log and the content of the lost one. */
@@ -166,8 +169,17 @@ public final class Hub implements SocketEndpoint {
             }
             pollAt = unpolled.hasNext() ? 0 : now() + rules.pollTicks();
             spaces.store().heads(names).forEach((space, head) -> hint(space, head.tag()));
+            if (!unpolled.hasNext()) {
+                accessLog.read(this::accessChangedElsewhere);
+            }
         } catch (RuntimeException failure) {
             failed("the spaces of clients cannot be polled now", failure);
+        }
+    }
+
+    private void accessChangedElsewhere(Set<String> changed) {
+        for (String space : changed.contains(AccessLog.ALL) ? watchers.keySet() : changed) {
+            watchersOf(space).forEach(Watch::recheckSoon);
         }
     }
 
@@ -201,8 +213,9 @@ public final class Hub implements SocketEndpoint {
     /** Checks the access to a space again, soon, here and at the other servers. */
     public void accessChanged(String space) {
         watchersOf(space).forEach(Watch::recheckSoon);
+        signalSoon(space, ACCESS_CHANGED, new byte[0]);
         try {
-            spaces.store().signal(space, signalOf(ACCESS_CHANGED, new byte[0]));
+            accessLog.add(space);
         } catch (RuntimeException failure) { // the other servers check at intervals too
             failed("other servers cannot be reached now", failure);
         }

@@ -2,6 +2,7 @@
 package org.crdt4j.yjs.endpoint;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.threads.Workers;
@@ -34,10 +35,10 @@ interface DocumentSource {
     }
 
     /** Starts the hooks that need a store. The builder lets only spaces have them. */
-    default void start(Hooks.Settings hooks, Workers threads, Consumer<String> accessChanged) {}
+    default void start(Hooks.Settings hooks, Workers threads) {}
 
-    /** Tells the other processes that the rights to a document may have changed, if that is possible. An empty name stands for all. */
-    default void accessChanged(String name) {}
+    /** Begins to exchange changes of access with the other servers. The caller closes the result. */
+    AccessRequests accessRequests(Workers threads, Consumer<Set<String>> listener);
 
     /** Returns the follower that calls the hook for changed documents, if there is one. */
     default Optional<QuietFollower> follower() {

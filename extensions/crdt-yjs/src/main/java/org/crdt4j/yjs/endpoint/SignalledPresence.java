@@ -30,7 +30,10 @@ final class SignalledPresence implements PresenceExchange.Protocol<ClientState> 
     /** A browser has returned to the sender, and needs newer states. */
     static final int RENEW = 3;
 
-    /** The rights to documents may have changed. The signal has the prefix of the spaces, and a name or, for all, an empty string. */
+    /**
+     * The rights to documents may have changed. The signal has the prefix of the spaces, a name or, for all, an empty string, and the byte 1 if
+     * the request is stored.
+     */
     static final int ACCESS_CHANGED = 4;
 
     private final Consumer<byte[]> signals;
