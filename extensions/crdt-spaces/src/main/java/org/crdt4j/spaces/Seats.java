@@ -2,9 +2,11 @@
 package org.crdt4j.spaces;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
@@ -19,12 +22,17 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.AuthorMarks;
 import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.protocol.Output;
+import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.store.AccessLog;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
 
 /** What the server for editors needs of open spaces. Thread-safe. */
 @InternalApi
@@ -38,15 +46,36 @@ public final class Seats {
 
     private final SpaceHost host;
     private final LoadedSpaces loadedSpaces;
+    private final DocumentSpaces documents;
     private final AuthorMarks authorMarks;
     private final long sender = ThreadLocalRandom.current().nextLong();
 
     /** Registers a type with the spaces, since snapshots are made without a handle that could name it. */
     public Seats(Spaces spaces, CrdtType<?, ?, ?> type) {
-        loadedSpaces = spaces.engine.spaces;
-        host = spaces.engine.host;
-        authorMarks = spaces.engine.spaces.writer.authorMarks;
+        this(spaces.engine);
         host.settings().configurations().add(replica -> replica.type(type));
+    }
+
+    Seats(Engine engine) {
+        loadedSpaces = engine.spaces;
+        host = engine.host;
+        documents = engine.documents;
+        authorMarks = engine.spaces.writer.authorMarks;
+    }
+
+    /** {@return the seats of the spaces that a space belongs to, or null on a device} */
+    public static @Nullable Seats atServer(Space space) {
+        return space.engine.client == null ? new Seats(space.engine) : null;
+    }
+
+    /** {@return whether the calling thread is inside a transaction of a space, or another call that holds its lock} */
+    public static boolean isInsideASpace() {
+        return Caller.isInsideASpace();
+    }
+
+    /** {@return the store of the spaces} */
+    public Store store() {
+        return host.store();
     }
 
     /** Declares that the heap of the spaces with a prefix cannot be estimated from their stored size. They are then decoded one at a time. */
@@ -98,9 +127,41 @@ public final class Seats {
         });
     }
 
-    /** Calls a listener with the name of each space that this process is about to delete. It may block, and what it throws fails the deletion. */
-    public Subscription beforeDeletion(Consumer<String> listener) {
-        return host.beforeDeletion(listener);
+    /**
+     * Notes in the store that the spaces with a prefix are documents, so that every process treats their deletion accordingly.
+     *
+     * @param recorder takes the place of the service in this process
+     */
+    public void declareDocuments(String prefix, DeletionRecorder recorder) {
+        documents.declare(prefix, recorder);
+    }
+
+    /** {@return whether a space has the default prefix of documents, or one that any process has declared} */
+    public boolean isDocument(String space) {
+        return documents.isDocument(space);
+    }
+
+    /** {@return whether a name is closed to editors, because its space was deleted without a record before some generation} */
+    public boolean isClosed(String space, int generation) {
+        return documents.isClosed(space, generation);
+    }
+
+    /** Opens a {@linkplain #isClosed closed} name to editors again. */
+    public void reopen(String space) {
+        documents.reopen(space);
+    }
+
+    /** Returns a new reader and writer of the changes of access for the spaces with a prefix. It throws once the spaces are closed. */
+    public AccessLog accessLog(String prefix, LongSupplier nanoTime) {
+        String topic = Long.toHexString(new Output().text(prefix).hash());
+        return new AccessLog(host::store, Secrets.SPACE, topic, nanoTime);
+    }
+
+    /** Returns how often the store has to be asked for what other processes have written; empty if there can be no others. */
+    public Optional<Duration> pollInterval() {
+        return host.store().isExclusive()
+                ? Optional.empty()
+                : Optional.of(host.settings().poll());
     }
 
     /** Sends at most {@link #MAX_SIGNAL_BYTES} to the other instances on the same store. They are never stored, and may get lost. */
@@ -137,6 +198,12 @@ public final class Seats {
         /** {@return the replica, to read it and to listen} */
         public Replica replica() {
             return loaded.replica();
+        }
+
+        /** Reads what the store has now. */
+        public void refresh() {
+            host.checkMayWait("serving a space");
+            host.refresh(loaded.name(), null);
         }
 
         /** {@return how often the space was deleted} */
