@@ -291,6 +291,23 @@ class UploadTest {
     }
 
     @Test
+    void writesThatFollowAFutureTimeOfTheServer_keepTheirPlace() {
+        Replica fast = open(5, () -> Duration.ofDays(2).toMillis());
+        fast.reservations("tea").restock(1);
+        fast.richText("page").append("bold");
+        fast.richText("page").mark(0, 4, "bold", true);
+        Talk.among(fast, server, client);
+
+        client.reservations("tea").reserve(1);
+        client.richText("page").unmark(0, 4, "bold");
+        Object page = client.richText("page").passages();
+        upload(resumed(client), PART);
+
+        assertTrue(server.reservations("tea").snapshot().reservations().get(0).isAccepted());
+        assertEquals(page, server.richText("page").passages());
+    }
+
+    @Test
     void aPartHasNoMoreIdentitiesThanEveryServerTakes() {
         List<byte[]> stored = new ArrayList<>();
         for (int start = 0; start < 1_100; start++) {

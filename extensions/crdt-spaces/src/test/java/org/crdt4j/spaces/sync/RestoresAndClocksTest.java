@@ -7,6 +7,7 @@ import static org.crdt4j.faults.Processes.stored;
 import static org.crdt4j.spaces.sync.ClientsTest.add;
 import static org.crdt4j.spaces.sync.ClientsTest.items;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -314,6 +315,17 @@ final class RestoresAndClocksTest {
         ann.goOnline();
 
         assertEquals(Map.of("rake", "open"), ann.synced("list").map("jobs").snapshot());
+    }
+
+    @Test
+    void aDeviceWhoseDateIsSetBackCountsOnFromTheTimeOfItsServer() {
+        ann.synced("list");
+        ann.goOffline("list");
+        Instant before = ann.spaces().sync().now();
+        ann.cable().skew = Duration.ofDays(-1);
+
+        Instant after = ann.spaces().sync().now();
+        assertTrue(after.isAfter(before.minus(Duration.ofHours(1))), after + " after " + before);
     }
 
     @Test
