@@ -9,13 +9,16 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.systems.Application;
 import org.crdt4j.systems.Forum;
 import org.crdt4j.systems.Outbox;
 import org.crdt4j.systems.Payments;
@@ -33,6 +36,7 @@ final class LedgersOnShardsTest {
 
     private static final Duration STEP = Duration.ofHours(2);
     private static final int STEPS_OF_A_TAKEOVER = 3;
+    private static final List<String> OBJECTS = List.of("positions", "payments", "feed", "stock");
 
     private final long seed = Long.getLong("crdt4j.seed", 1);
     private final Random random = new Random(seed);
@@ -68,8 +72,56 @@ final class LedgersOnShardsTest {
             traffic.delete(instances.get(random.nextInt(instances.size())));
         }
         run(1, false);
-        for (String object : List.of("positions", "payments", "feed", "stock")) {
+        for (String object : OBJECTS) {
             instances.forEach(instance -> assertEquals(Optional.empty(), instance.objects.plainValue(object), object));
+        }
+    }
+
+    /* The upkeep trusts the clock of its instance, so no ledger says which events are kept. */
+    @Test
+    void underClocksThatJump_instancesAgree_andEachWriteHolds() throws InterruptedException {
+        System.out.println("-Dcrdt4j.seed=" + seed);
+        for (String instance : List.of("a", "b")) {
+            instances.add(new Instance(instance));
+        }
+        Map<String, Integer> prices = new HashMap<>();
+        for (step = 1; step <= 24; step++) {
+            time.updateAndGet(last -> last.plus(STEP));
+            Instance writer = instances.get(random.nextInt(instances.size()));
+            writer.clockError = ClockErrors.draw(random);
+            if (step % 8 == 0) {
+                writer.restart();
+                exchange();
+            }
+            consumeAndKeepUp(writer);
+            String article = "article-" + random.nextInt(2);
+            if (random.nextInt(3) == 0) {
+                writer.objects.map("prices").remove(article);
+                prices.remove(article);
+            } else {
+                writer.objects.map("prices").put(article, step);
+                prices.put(article, step);
+            }
+            exchange();
+            for (Instance reader : instances) {
+                assertEquals(prices, reader.objects.map("prices").snapshot(), reader::toString);
+                for (String object : OBJECTS) {
+                    assertEquals(
+                            writer.objects.plainValue(object),
+                            reader.objects.plainValue(object),
+                            object + " at " + reader);
+                }
+            }
+        }
+    }
+
+    private void consumeAndKeepUp(Instance instance) {
+        for (Application application : List.of(new Rides(), new Payments(), new Forum(), new Warehouse())) {
+            application.produce(step, instance.now(), random, event -> application.consume(instance.objects, event));
+        }
+        for (Application application :
+                List.of(new Rides(), new Forum())) { // the others compare their upkeep with a ledger
+            new Traffic(application, random).upkeep(instance, (key, subject) -> {});
         }
     }
 
@@ -107,10 +159,11 @@ final class LedgersOnShardsTest {
         traffics.forEach(traffic -> traffic.exchanged(instances));
     }
 
-    /** A process with the right time. Its upkeep follows an exchange, so it is complete then. */
+    /** A process. Its upkeep follows an exchange, so it is complete then. */
     private final class Instance implements Site {
         private final String instance;
         private KafkaObjects objects;
+        private volatile Duration clockError = Duration.ZERO;
 
         Instance(String instance) {
             this.instance = instance;
@@ -121,7 +174,7 @@ final class LedgersOnShardsTest {
             objects = SharedBroker.builder(name)
                     .instance(instance)
                     .shards(2)
-                    .replicas(replica -> replica.time((InstantSource) time::get))
+                    .replicas(replica -> replica.time((InstantSource) this::now))
                     .open();
             traffics.forEach(traffic -> traffic.started(this));
             lastStart = step;
@@ -144,12 +197,12 @@ final class LedgersOnShardsTest {
 
         @Override
         public Instant now() {
-            return time.get();
+            return rightTime().plus(clockError);
         }
 
         @Override
         public Instant rightTime() {
-            return now();
+            return time.get();
         }
 
         @Override
