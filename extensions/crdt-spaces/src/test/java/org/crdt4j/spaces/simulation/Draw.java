@@ -27,6 +27,12 @@ final class Draw {
     /** Whether processes are closed during mishaps and failovers. {@code -Dcrdt4j.without=SHUTDOWN} leaves that out. */
     final boolean hasShutdowns;
 
+    /**
+     * Whether users also set their dates forward. A device then sends its changes as one state, and a refusal of one takes the others with
+     * it. So this is drawn if the servers refuse no value. {@code -Dcrdt4j.with=LATER_DATES} draws it in every story, and some of those fail.
+     */
+    final boolean hasLaterDates;
+
     /** Whether users set the dates of their devices back for some changes. {@code -Dcrdt4j.without=DATES} leaves that out. */
     final boolean hasDates;
 
@@ -54,7 +60,10 @@ final class Draw {
         int count = failovers.nextInt(100) < 40 && !without.contains("FAILOVER") ? 1 + failovers.nextInt(3) : 0;
         failoverSteps = failovers.ints(count, 0, OutcomeStory.STEPS).boxed().toList();
         hasShutdowns = mayHaveShutdowns && random("shutdowns").nextInt(100) < 60 && !without.contains("SHUTDOWN");
-        hasDates = random("dates").nextInt(100) < 30 && !without.contains("DATES");
+        boolean refuses = Stream.of(Feature.OWN_RULE, Feature.READ_ONLY, Feature.TOO_LARGE, Feature.UNKNOWN_CLASS)
+                .anyMatch(this::has);
+        hasLaterDates = !refuses || "LATER_DATES".equals(System.getProperty("crdt4j.with"));
+        hasDates = (hasLaterDates || random("dates").nextInt(100) < 30) && !without.contains("DATES");
         hasListeners = random("listeners").nextInt(100) < 60 && !without.contains("LISTENERS");
         String names = System.getProperty("crdt4j.places", ".*");
         List<List<Place<?>>> groups = Places.groups().stream()

@@ -155,7 +155,7 @@ final class OutcomeStory implements AutoCloseable {
         World.Server server = world.servers.get(random.nextInt(world.servers.size()));
         int choice = random.nextInt(20);
         if (choice < 5 && draw.hasDates && hasHeardItsServer(device)) {
-            changeAtAnEarlierDate(device, random);
+            changeAtAnotherDate(device, random);
         } else if (choice < 12) {
             change(device, random);
         } else if (choice == 12 && !office.lacksDefaults()) {
@@ -182,14 +182,11 @@ final class OutcomeStory implements AutoCloseable {
         return synchronised.contains(device.run);
     }
 
-    /*
-     * Only this change of the date leaves the outcomes of single changes as they are. After any other, a device may date its writes again and
-     * send them as one state, which the ledger does not describe. The class Story has those.
-     */
-    private void changeAtAnEarlierDate(World.Device device, SplittableRandom random) {
-        note(device.name + " sets the date back for one change");
+    private void changeAtAnotherDate(World.Device device, SplittableRandom random) {
+        boolean isLater = draw.hasLaterDates && world.agenda.random("date").nextBoolean();
+        note(device.name + " sets the date " + (isLater ? "forward" : "back") + " for one change");
         world.count(device.isOffline ? "dates set offline" : "dates set online");
-        device.skew = Duration.ofDays(-400);
+        device.skew = Duration.ofDays(isLater ? 400 : -400);
         try {
             change(device, random);
         } finally {

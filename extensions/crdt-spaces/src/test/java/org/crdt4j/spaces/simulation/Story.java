@@ -210,7 +210,10 @@ final class Story {
                     device.file.restore(backup());
                     model.fileRestored(device.name);
                 });
-            case WRONG_CLOCK -> device.skew = Duration.ofMinutes(random.nextInt(-90, 90));
+            case WRONG_CLOCK -> {
+                device.skew = Duration.ofMinutes(random.nextInt(-90, 90));
+                maybeSetTheDate(server);
+            }
             case DATE_BACK_AND_FORTH -> editAtAnotherDate(device, space);
             case UNLOADING -> run.stepped().unload();
             case LONG_PAUSE -> {
@@ -223,6 +226,16 @@ final class Story {
             case SNAPSHOT -> run.stepped().snapshot(space);
             case PRESENCE ->
                 device.run.space(space).sync().showPresence(Map.of("at", Model.stamp(space) + model.moment()));
+        }
+    }
+
+    private void maybeSetTheDate(World.Server server) {
+        SplittableRandom choice = world.agenda.random("date of a server");
+        if (choice.nextBoolean()) {
+            long seconds = List.of(0, 0, 75, 3_600, 400 * 86_400).get(choice.nextInt(5));
+            server.skew = Duration.ofSeconds(choice.nextBoolean() ? seconds : -seconds);
+            world.count("dates set at servers");
+            world.note(() -> "  the clock of " + server.name + " is off by " + server.skew);
         }
     }
 

@@ -131,6 +131,7 @@ final class World implements AutoCloseable {
         final String name;
         Run run;
         SpaceEndpoint endpoint;
+        Duration skew = Duration.ZERO;
 
         Server(String name) {
             this.name = name;
@@ -139,8 +140,9 @@ final class World implements AutoCloseable {
 
         void start() {
             run = new Run(name, agenda, database);
+            InstantSource clock = () -> agenda.instant().plus(skew);
             Spaces spaces = run.start(
-                            application.spaces(Spaces.builder(name), true).replicas(replica -> replica.time(agenda)))
+                            application.spaces(Spaces.builder(name), true).replicas(replica -> replica.time(clock)))
                     .spaces();
             endpoint = application
                     .endpoint(SpaceEndpoint.<String>builder(
@@ -149,7 +151,7 @@ final class World implements AutoCloseable {
                                             expired.contains(token) ? Optional.empty() : Optional.of(token),
                                     model::access)
                             .maxMessageBytes(64 << 10)
-                            .clock(agenda))
+                            .clock(clock))
                     .build();
             run.every(100, endpoint::tick);
             application.started(run);
