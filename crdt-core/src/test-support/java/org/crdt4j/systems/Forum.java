@@ -128,6 +128,7 @@ public final class Forum implements Application {
     public void check(Site node, List<Event> ledger) {
         Map<String, List<Event>> posts = Event.byId(ledger);
         Instant now = node.now();
+        Feed<Integer> feed = feed(node.objects());
         List<Feed.Post<Integer>> expected = ledger.stream()
                 .filter(event -> event.kind() == Event.Kind.POSTED
                         && !event.time().plus(KEEP).isBefore(now))
@@ -136,8 +137,9 @@ public final class Forum implements Application {
                         .thenComparing(Event::id)
                         .reversed())
                 .map(post -> shown(post, Event.latest(Event.Kind.EDITED, posts.get(post.id()))))
+                .filter(post -> !post.time().plus(KEEP).isBefore(node.keptAsOf())
+                        || feed.get(post.id()).isPresent())
                 .toList();
-        Feed<Integer> feed = feed(node.objects());
         List<Feed.Post<Integer>> read = new ArrayList<>();
         List<Feed.Post<Integer>> page = feed.newest(PAGE);
         while (read.addAll(page)) {

@@ -142,7 +142,7 @@ public final class Payments implements Application {
         Instant notAhead = Collections.min(List.of(node.now(), node.rightTime()));
         List<Cases.Case<Integer>> overdue = new ArrayList<>();
         for (Cases.Case<Integer> payment : computed(ledger)) {
-            if (payment.time().plus(KEEP).isAfter(node.now())) {
+            if (payment.time().plus(KEEP).isAfter(node.keptAsOf())) {
                 assertEquals(Optional.of(payment), payments.get(payment.id()));
             }
             if (payment.status() == Cases.Status.PENDING
@@ -152,7 +152,7 @@ public final class Payments implements Application {
         }
         overdue.sort(Comparator.comparing(Cases.Case<Integer>::time).thenComparing(Cases.Case::id));
         assertEquals(overdue, payments.overdue(TIMEOUT));
-        checkAnswersWithoutCase(payments, ledger, node.now().minus(KEEP), notAhead.minus(TIMEOUT));
+        checkAnswersWithoutCase(payments, ledger, node.keptAsOf().minus(KEEP), notAhead.minus(TIMEOUT));
     }
 
     /* If an ID has an event before keptFrom, the upkeep may have dropped its case or some of its answers. */

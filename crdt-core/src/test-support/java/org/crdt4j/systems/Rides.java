@@ -104,6 +104,9 @@ public final class Rides implements Application {
                             .contains(new Event(Event.Kind.MOVED, driver, "", reading.value(), reading.time())),
                     driver);
         });
+        expected.entrySet()
+                .removeIf(
+                        it -> it.getValue().plus(SILENCE).isBefore(node.keptAsOf()) && !shown.containsKey(it.getKey()));
         assertEquals(expected, shown);
     }
 }

@@ -21,6 +21,12 @@ public interface Site {
 
     Instant completeAsOf();
 
+    /** Returns the time as of which it has all kept events. If its clock is far behind, its peers drop events that it would still show. */
+    default Instant keptAsOf() {
+        Instant ofPeers = rightTime().minus(Application.LATENESS.late()).plus(Application.LATENESS.ahead());
+        return ofPeers.isAfter(now()) ? ofPeers : now();
+    }
+
     default boolean hasWrongClock() {
         return !now().equals(rightTime());
     }

@@ -127,7 +127,7 @@ public final class Warehouse implements Application {
         Books books = replay(ledger);
         books.available.forEach((article, units) -> assertEquals(units, stock.available(article), article));
         for (Stock.Order order : books.orders) {
-            if (order.time().plus(KEEP).isAfter(node.now())) {
+            if (order.time().plus(KEEP).isAfter(node.keptAsOf())) {
                 assertEquals(Optional.of(order), stock.get(order.article(), order.id()));
             }
         }

@@ -37,8 +37,8 @@ final class Cluster implements AutoCloseable {
     private final List<Node> connected = new ArrayList<>();
     private final List<Traffic> traffics = new ArrayList<>();
     private final Outbox outbox = new Outbox();
-    private final List<Duration> clockErrors =
-            new ArrayList<>(List.of(Duration.ofHours(5), Duration.ofDays(10), Duration.ofHours(-5)));
+    private final List<Duration> clockErrors = new ArrayList<>(
+            List.of(Duration.ofHours(5), Duration.ofDays(10), Duration.ofHours(-5), Duration.ofDays(-400)));
     private boolean killsInNextAction;
     private int step;
     private int lastFault;
@@ -112,11 +112,11 @@ final class Cluster implements AutoCloseable {
             case 50 -> cutOff(nodes.get(random.nextInt(nodes.size())));
             case 80 -> cutOff(victim);
             case 81 -> victim.kill(); // it has events that no other node has
-            case 40, 70, 100 -> {
+            case 40, 70, 100, 110 -> {
                 Collections.rotate(clockErrors, 1);
                 nodes.get(random.nextInt(nodes.size())).setClockError(clockErrors.get(0));
             }
-            case 45, 75, 105 -> nodes.forEach(node -> node.setClockError(Duration.ZERO));
+            case 45, 75, 105, 115 -> nodes.forEach(node -> node.setClockError(Duration.ZERO));
             case 33, 92 -> restart();
             case 34, 65, 93 -> heal();
             default -> {}
