@@ -27,11 +27,13 @@ import org.crdt4j.replica.ReplicaBuilder;
  */
 final class Cluster<J> {
 
-    /** The most by which a clock is ahead or behind. */
+    /** The most by which a clock is ahead or behind, unless {@linkplain #letClocksJump the clocks jump}. */
     static final Duration CLOCK_ERROR = Duration.ofSeconds(30);
 
     private static final Instant ORIGIN = Instant.parse("2027-01-01T00:00:00Z");
     private static final int PODS = 3;
+    private static final List<Duration> JUMPS = List.of(
+            Duration.ZERO, Duration.ofSeconds(90), Duration.ofHours(1), Duration.ofDays(1), Duration.ofDays(300));
 
     /** What a test supplies. It keeps a plain ledger of its calls, and compares the job with that. */
     interface Job<J> {
@@ -93,6 +95,7 @@ final class Cluster<J> {
     private int cutOff = -1;
     private int writes;
     private int starts;
+    private boolean hasJumpingClocks;
 
     Cluster(long seed, boolean hasStorage, Job<J> job) {
         this.random = new Random(seed);
@@ -105,6 +108,18 @@ final class Cluster<J> {
         }
     }
 
+    /**
+     * Lets the clocks jump both ways from now on, by up to 300 days. That can move the end of any lease. But the pods still have to agree,
+     * and a write or a removal has to hold against all that its pod had received.
+     */
+    void letClocksJump() {
+        hasJumpingClocks = true;
+    }
+
+    boolean hasJumpingClocks() {
+        return hasJumpingClocks;
+    }
+
     /** Runs steps of a random length, up to the longest. One step in 30 has a fault. */
     void run(Duration time, Duration longestStep) {
         for (long end = millis + time.toMillis(); millis < end; ) {
@@ -115,6 +130,11 @@ final class Cluster<J> {
     /** Lets time pass, runs the timers and the requests, and checks each process. */
     void step(Duration length, boolean hasFault) {
         millis += length.toMillis();
+        if (hasJumpingClocks && random.nextInt(10) == 0) {
+            clockErrors[random.nextInt(PODS)] =
+                    JUMPS.get(random.nextInt(JUMPS.size())).toMillis() * (random.nextBoolean() ? 1 : -1);
+            faults.add("jump");
+        }
         if (cutOff >= 0 && millis >= healAt) {
             cutOff = -1;
             note("heal");
@@ -136,7 +156,28 @@ final class Cluster<J> {
             shutDown(toDeploy.remove());
         }
         synchronise();
+        if (hasJumpingClocks) {
+            checkThatPodsAgree();
+        }
         members.forEach(member -> job.check(this, member));
+    }
+
+    /* A pod that has just started may have ended leases by its date, and the others hear of that first. */
+    private void checkThatPodsAgree() {
+        members.forEach(member -> member.replica.expire());
+        synchronise();
+        for (Member<J> member : members) {
+            List<Member<J>> side = reachedBy(member);
+            Member<J> peer = side.get((side.indexOf(member) + 1) % side.size());
+            for (String name : member.replica.names()) {
+                Optional<?> own = member.replica.plainValue(name);
+                Optional<?> other = peer.replica.plainValue(name);
+                if (!own.equals(other)) {
+                    throw new AssertionError(
+                            name + " is " + own + " at pod " + member.pod + ", but " + other + " at pod " + peer.pod);
+                }
+            }
+        }
     }
 
     /** Replaces one pod in each of the next steps. */

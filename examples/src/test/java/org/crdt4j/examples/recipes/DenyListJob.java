@@ -49,7 +49,9 @@ final class DenyListJob implements Cluster.Job<DenyList> {
     @Override
     public void check(Cluster<DenyList> cluster, Member<DenyList> member) {
         for (Revocation it : ledger) {
-            if (member.knows(it.write()) && it.expires().isAfter(member.clock.instant())) {
+            if (!cluster.hasJumpingClocks()
+                    && member.knows(it.write())
+                    && it.expires().isAfter(member.clock.instant())) {
                 assertTrue(
                         member.job.isRevoked(it.token()), () -> it + " has ended early at " + member.clock.instant());
             }

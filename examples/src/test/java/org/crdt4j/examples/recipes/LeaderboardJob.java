@@ -75,6 +75,7 @@ final class LeaderboardJob implements Cluster.Job<Leaderboard> {
         Set<String> counted = new HashSet<>(stored);
         Instant soon = cluster.now().plus(Cluster.CLOCK_ERROR);
         current.stream()
+                .filter(event -> !cluster.hasJumpingClocks())
                 .filter(event ->
                         event.until().isAfter(soon) && event.writes().stream().anyMatch(member::knows))
                 .forEach(event -> counted.add(event.id()));
@@ -82,7 +83,7 @@ final class LeaderboardJob implements Cluster.Job<Leaderboard> {
         for (String id : counted) {
             Event event = Objects.requireNonNull(ledger.get(id));
             sums.merge(event.player(), (long) event.points(), Long::sum);
-            if (cluster.sinceLastFault().compareTo(window.plusMinutes(2)) > 0) {
+            if (!cluster.hasJumpingClocks() && cluster.sinceLastFault().compareTo(window.plusMinutes(2)) > 0) {
                 assertTrue(
                         event.until().plus(Cluster.CLOCK_ERROR).isAfter(cluster.now()), () -> event + " still counts");
             }

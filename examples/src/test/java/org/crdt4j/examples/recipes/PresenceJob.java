@@ -144,6 +144,12 @@ final class PresenceJob implements Cluster.Job<PresenceJob.Service> {
         List<Member<Service>> reached = cluster.reachedBy(member);
         List<Connection> seen =
                 open.stream().filter(it -> reached.contains(it.member())).toList();
+        // A pod that starts with a fast clock ends the leases of the others, until their next heartbeat.
+        boolean mayLackLeases =
+                cluster.hasJumpingClocks() && cluster.sinceLastFault().isZero();
+        if (mayLackLeases) {
+            seen = List.of();
+        }
         for (Connection connection : seen) {
             String user = connection.user();
             expected.add(user);
@@ -155,7 +161,7 @@ final class PresenceJob implements Cluster.Job<PresenceJob.Service> {
         }
         seenBefore.put(member, seen);
         // After a restart from a storage, a lease can last longer by the maxSkew of one minute.
-        if (cluster.sinceLastFault().compareTo(lease.plusMinutes(1)) > 0) {
+        if (!cluster.hasJumpingClocks() && cluster.sinceLastFault().compareTo(lease.plusMinutes(1)) > 0) {
             assertEquals(expected, online, "the users who are online");
         }
         assertEquals(online, heard.get(member), "what the listener has heard");

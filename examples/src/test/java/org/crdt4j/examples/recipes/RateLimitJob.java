@@ -41,6 +41,11 @@ final class RateLimitJob implements Cluster.Job<Predicate<String>> {
 
     @Override
     public void work(Cluster<Predicate<String>> cluster) {
+        if (cluster.hasJumpingClocks()) { // the windows are those of the clocks, so only a first request is certain
+            boolean unused = cluster.anyMember().job.test("greedy");
+            assertTrue(cluster.anyMember().job.test("client-" + clients++), "a new client is refused");
+            return;
+        }
         Instant now = cluster.now();
         if (!now.isBefore(nextSteady)) {
             nextSteady = now.plus(window.dividedBy(LIMIT - 1));
@@ -83,7 +88,7 @@ final class RateLimitJob implements Cluster.Job<Predicate<String>> {
         long live = passingClients.stream()
                 .filter(cluster.now().minus(life)::isBefore)
                 .count();
-        if (cluster.sinceLastFault().compareTo(life.plusMinutes(1)) > 0) {
+        if (!cluster.hasJumpingClocks() && cluster.sinceLastFault().compareTo(life.plusMinutes(1)) > 0) {
             assertTrue(entries <= live + 2 * 2 * 3, () -> entries + " entries for " + live + " clients");
         }
     }

@@ -14,16 +14,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.ReplicatedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs each recipe for a simulated day under faults, with and without a storage. The seed also chooses its durations. */
+/** Runs each recipe for a simulated day under faults, with and without a storage, and then under clocks that jump. The seed also chooses its durations. */
 final class RecipesSimulationTest {
 
     private static final List<Integer> LONGEST_STEPS = List.of(480, 120, 1200, 30); // seconds
+    private static final int STEPS_WITH_JUMPS = 120;
 
     @TempDir
     Path directory;
@@ -127,6 +130,7 @@ final class RecipesSimulationTest {
                 Cluster<?> cluster = new Cluster<>(2 * seed + (hasStorage ? 1 : 0), hasStorage, jobs.apply(step));
                 try {
                     System.out.println(run + ": stored bytes " + runAndMeasure(cluster, step));
+                    runWithJumpingClocks(cluster, step);
                 } catch (AssertionError | RuntimeException failure) {
                     throw new AssertionError(run + ", at " + cluster.now() + ": " + failure.getMessage(), failure);
                 }
@@ -134,7 +138,20 @@ final class RecipesSimulationTest {
             }
         }
         if (!Scale.isReplay()) {
-            assertEquals(Set.of("clock", "deployment", "heal", "kill", "partition", "shutdown"), faults);
+            assertEquals(Set.of("clock", "deployment", "heal", "jump", "kill", "partition", "shutdown"), faults);
+        }
+    }
+
+    /* The pods warn of each other's times in every simulated minute. */
+    private static void runWithJumpingClocks(Cluster<?> cluster, Duration longestStep) {
+        Logger log = Logger.getLogger("org.crdt4j.replica");
+        Level level = log.getLevel();
+        log.setLevel(Level.SEVERE);
+        try {
+            cluster.letClocksJump();
+            cluster.run(longestStep.multipliedBy(STEPS_WITH_JUMPS).dividedBy(2), longestStep);
+        } finally {
+            log.setLevel(level);
         }
     }
 

@@ -51,13 +51,19 @@ final class RegistryJob implements Cluster.Job<ServiceRegistry> {
             expected.put("at/" + addresses.get(peer), addresses.get(peer));
         }
         Map<String, String> found = member.job.instances();
-        expected.forEach((name, address) -> assertEquals(address, found.get(name), name));
+        if (!cluster.hasJumpingClocks()) {
+            expected.forEach((name, address) -> assertEquals(address, found.get(name), name));
+        } else if (!cluster.sinceLastFault().isZero()) { // a heartbeat has followed the last start
+            cluster.reachedBy(member).stream()
+                    .map(addresses::get)
+                    .forEach(address -> assertEquals(address, found.get("at/" + address)));
+        }
         for (String address : found.values()) {
             Integer write = deregistered.get(address);
             assertFalse(write != null && member.knows(write), () -> address + " has deregistered");
         }
         // After a restart from a storage, a lease can last longer by the maxSkew of one minute.
-        if (cluster.sinceLastFault().compareTo(lease.plusMinutes(1)) > 0) {
+        if (!cluster.hasJumpingClocks() && cluster.sinceLastFault().compareTo(lease.plusMinutes(1)) > 0) {
             assertEquals(expected, found);
         }
     }
