@@ -103,7 +103,7 @@ final class ClusterSimulationTest {
     @Tag("long")
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
         // Few schedules reveal these two, so the search starts near the first one that does.
-        long first = broken == BrokenRules.NO_FLOOR ? 620 : broken == BrokenRules.FLOOR_NOT_INHERITED ? 200 : 0;
+        long first = broken == BrokenRules.NO_FLOOR ? 1_140 : broken == BrokenRules.FLOOR_NOT_INHERITED ? 200 : 0;
         for (long seed = first; seed < first + BROKEN_SCHEDULES; seed++) {
             try {
                 ClusterSchedule.run(seed, broken);
