@@ -11,7 +11,6 @@ import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
-import org.crdt4j.crdt.Leasing;
 import org.crdt4j.crdt.ReplicaContext;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Codec#mergeInto} read a row too. A row has a checksum and describes the registered classes in it. A damaged row is refused with a {@link
  * org.crdt4j.error.CorruptDataException}. One of another type, or whose classes would be read wrongly, is refused with an {@link
  * org.crdt4j.error.IncompatibleTypeException}. The {@link Limits} of the codec apply to the state. The entries of an {@code ExpiringMap}
- * whose lease has ended are hidden.
+ * whose lease has ended are not shown.
  *
  * <p>No method changes the arrays that it is given. Immutable and thread-safe.
  *
@@ -148,11 +147,7 @@ public final class Column<T extends Crdt<?, ?>> {
     }
 
     private T open(Row row, @Nullable ReplicaId identity) {
-        T object = codec.load(type, row, identity);
-        if (object instanceof Leasing leasing) {
-            leasing.hideEnded();
-        }
-        return object;
+        return codec.load(type, row, identity);
     }
 
     private Row parse(byte @Nullable [] row) {

@@ -4,7 +4,7 @@ package org.crdt4j.crdt;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotCover;
 
-/** A plain object that measures leases outside of its state. A copy of the state alone would begin them again. */
+/** The leases that an object measures outside of its state. A copy of the state alone would begin them again. */
 @InternalApi
 public interface Leasing {
 
@@ -16,12 +16,18 @@ public interface Leasing {
     void resumeLeases(Delta<?> stored, DotCover known, long nowMillis);
 
     /**
-     * Gives the entries of another object of this type, which was just joined, the rest of the leases that they have there.
+     * Gives the entries of another object of the same type, which was just joined, the rest of the leases that they have there.
      *
      * @param known the writes that this object had before, whose leases stay as they are
      */
     void continueLeases(Leasing other, DotCover known);
 
-    /** Hides the entries whose lease has ended. The application still gets their keys when it asks for the expired ones. */
+    /** Reports the entries whose leases have ended to the observer, unless it knows of them. */
     void hideEnded();
+
+    /** Forgets all leases, since the object was emptied. */
+    void forgetLeases();
+
+    /** Checks that exactly the entries of the store have leases. */
+    void checkInvariants();
 }

@@ -2,7 +2,7 @@
 package org.crdt4j.map;
 
 import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.ReplicaId;
 
 /** Says how much of the lease of an entry has passed, for a replica that may not have had the entry from its start. */
 @InternalApi
@@ -12,9 +12,10 @@ public interface LeaseAging {
     /**
      * Returns the milliseconds of a lease that have passed. A result below {@code countedMillis} has no effect.
      *
-     * @param write the newest write of the entry
+     * @param author the replica that made the newest write of the entry
+     * @param event the number of that write
      * @param writtenMillis the time of that write, by the clock of its author
      * @param countedMillis how much of the lease this replica has counted so far
      */
-    long passedMillis(Dot write, long writtenMillis, long countedMillis);
+    long passedMillis(ReplicaId author, long event, long writtenMillis, long countedMillis);
 }

@@ -81,7 +81,7 @@ class CopiedLeasesTest {
         receiver.put("own", "a", Duration.ofDays(1));
         sender.put("old", "b", Duration.ofSeconds(5));
         passed = Duration.ofMinutes(5);
-        sender.put("new", "c", Duration.ofSeconds(5));
+        sender.join(mapAt(3, Instant.EPOCH).put("new", "c", Duration.ofSeconds(5))); // a put would remove the old entry
         CODEC.mergeInto(receiver, CODEC.save(sender));
         assertEquals(Set.of("old"), receiver.expire());
         assertFalse(CODEC.mergeInto(receiver, CODEC.save(sender)));

@@ -22,6 +22,7 @@ import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.forms.PlainTypes.ByOperations;
 import org.crdt4j.forms.PlainTypes.ByStates;
+import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.op.EventWindow;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.OpReplica;
@@ -110,12 +111,17 @@ record Sample(String name, Object instance, Consumer<Object> check) {
         samples.add(new Sample(type.name(), object, read -> {
             T copy = (T) read;
             assertEquals(object, copy);
-            assertEquals(object.value(), copy.value());
+            assertEquals(object.value(), storedValue(copy));
             subject.change(copy, new Random(seed));
             copy.checkInvariants();
             assertEquals(3 * peer.identityCount(), copy.identityCount(), "the copy has an identity of its own");
             assertEquals(copy.value(), object.fork().merge(copy).value());
         }));
+    }
+
+    /* The samples were written in 1970, so a loaded expiring map has its entries but shows none. */
+    static Object storedValue(Crdt<?, ?> loaded) {
+        return loaded instanceof ExpiringMap<?, ?> map ? map.reportedValue() : loaded.value();
     }
 
     @SuppressWarnings("unchecked")

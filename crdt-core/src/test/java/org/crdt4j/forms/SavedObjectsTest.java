@@ -75,7 +75,7 @@ final class SavedObjectsTest {
         object.merge(peer);
         return new Stored(() -> CODEC.save(object), bytes -> {
             T loaded = CODEC.load(subject.type(), bytes);
-            assertEquals(object.value(), loaded.value());
+            assertEquals(object.value(), Sample.storedValue(loaded));
             assertEquals(loaded, CODEC.load(subject.type(), CODEC.save(loaded)));
             subject.change(loaded, random);
             loaded.checkInvariants();

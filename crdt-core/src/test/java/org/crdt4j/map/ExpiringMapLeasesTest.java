@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
@@ -41,7 +43,7 @@ class ExpiringMapLeasesTest {
         SILENCE_FOR_THE_LEASE,
         RENEWAL_IS_NO_SIGN_OF_LIFE,
         CLOCKS_ARE_COMPARED,
-        TIME_PASSES_BY_ITSELF,
+        TIME_PASSES_ONLY_IN_EXPIRE,
         OLD_NEWS_ARE_A_SIGN_OF_LIFE,
         EXPIRED_FOR_GOOD
     }
@@ -73,13 +75,17 @@ class ExpiringMapLeasesTest {
         }
     }
 
-    private record Packet(Causal<DotMap<String, DotFun<Stamped<Leased<String>>>>> delta, List<Write> writes) {}
+    /** A delta, its writes, and the dots that it has or removes. */
+    private record Packet(
+            Causal<DotMap<String, DotFun<Stamped<Leased<String>>>>> delta, List<Write> writes, Set<Dot> dots) {}
 
     private static final class Site {
 
         private final Rule rule;
         private final ExpiringMap<String, String> map;
         private final Map<String, Heard> heard = new HashMap<>();
+        private final Set<Write> stored = new HashSet<>();
+        private final Set<Dot> seen = new HashSet<>();
         private Map<String, String> mirror = Map.of();
         private long nanos;
 
@@ -99,7 +105,7 @@ class ExpiringMapLeasesTest {
         Packet written(String key, Causal<DotMap<String, DotFun<Stamped<Leased<String>>>>> delta) {
             DotFun<Stamped<Leased<String>>> writes = delta.store().get(key);
             if (delta.isBottom() || writes == null) {
-                return new Packet(delta, List.of());
+                return new Packet(delta, List.of(), Set.of());
             }
             Leased<String> leased = writes.value(0).value();
             Write write = new Write(
@@ -109,17 +115,31 @@ class ExpiringMapLeasesTest {
                     Optional.ofNullable(leased).map(Leased::value),
                     leased == null ? 0 : TimeUnit.MILLISECONDS.toNanos(leased.leaseMillis()),
                     nanos);
-            Packet packet = new Packet(delta, List.of(write));
+            Set<Dot> dots = new HashSet<>(Set.of(write.dot));
+            for (Write other : stored) { // a write also removes the entries that have expired
+                Heard last = heard.get(other.key);
+                if (other.key.equals(key) || (last.write.value.isPresent() && last.isOver(nanos))) {
+                    dots.add(other.dot);
+                }
+            }
+            Packet packet = new Packet(delta, List.of(write), dots);
             hear(packet);
             return packet;
         }
 
         void hear(Packet packet) {
-            for (Write write : packet.writes) {
+            stored.removeIf(write -> packet.dots.contains(write.dot) && !packet.writes.contains(write));
+            packet.writes.stream().filter(write -> !seen.contains(write.dot)).forEach(stored::add);
+            seen.addAll(packet.dots);
+            Map<String, Write> newest = new HashMap<>();
+            stored.forEach(
+                    write -> newest.merge(write.key, write, (one, other) -> one.isNewerThan(other) ? one : other));
+            heard.keySet().retainAll(newest.keySet());
+            for (Write write : newest.values()) {
                 Heard last = heard.get(write.key);
-                boolean isNews = last == null || write.isNewerThan(last.write);
-                if (!isNews) {
-                    last.at = rule == Rule.OLD_NEWS_ARE_A_SIGN_OF_LIFE ? nanos : last.at;
+                if (last != null && last.write.equals(write)) {
+                    boolean isRepeated = rule == Rule.OLD_NEWS_ARE_A_SIGN_OF_LIFE && packet.writes.contains(write);
+                    last.at = isRepeated ? nanos : last.at;
                     continue;
                 }
                 boolean isRenewal = last != null && last.write.value.equals(write.value);
@@ -133,17 +153,18 @@ class ExpiringMapLeasesTest {
 
         void expire() {
             map.expire();
+            assertEquals(map.value(), mirror);
             heard.values().forEach(last -> last.expired |= last.isOver(nanos));
         }
 
-        List<Write> newest() {
-            return heard.values().stream().map(last -> last.write).toList();
+        Packet state() {
+            return new Packet(map.state(), List.copyOf(stored), Set.copyOf(seen));
         }
 
         Map<String, String> expected() {
             Map<String, String> shown = new HashMap<>();
             heard.forEach((key, last) -> {
-                boolean isOver = last.expired || (rule == Rule.TIME_PASSES_BY_ITSELF && last.isOver(nanos));
+                boolean isOver = last.expired || (rule != Rule.TIME_PASSES_ONLY_IN_EXPIRE && last.isOver(nanos));
                 if (!isOver) {
                     last.write.value.ifPresent(value -> shown.put(key, value));
                 }
@@ -164,8 +185,8 @@ class ExpiringMapLeasesTest {
             Site site = sites.get(random.nextInt(3));
             act(site, sites, packets, random);
             site.map.checkInvariants();
-            if (!site.map.value().equals(site.mirror)) {
-                return "step " + step + ": shown " + site.map.value() + ", reported " + site.mirror;
+            if (!site.map.reportedValue().equals(site.mirror)) {
+                return "step " + step + ": shown " + site.map.reportedValue() + ", reported " + site.mirror;
             }
             if (!site.map.value().equals(site.expected())
                     || site.map.size() != site.expected().size()) {
@@ -193,7 +214,7 @@ class ExpiringMapLeasesTest {
             case 6 -> {
                 Site other = sites.get(random.nextInt(3));
                 site.map.join(other.map.state());
-                site.hear(new Packet(other.map.state(), other.newest()));
+                site.hear(other.state());
             }
             case 7 -> site.nanos += TimeUnit.MICROSECONDS.toNanos(random.nextInt(6_000));
             default -> site.expire();

@@ -95,12 +95,15 @@ class ExpiringMapTest {
     }
 
     @Test
-    void timePassesOnlyWhenToldTo() {
+    void endedLease_isGoneWithoutACall_andExpireStillNamesIt() {
         dublin.put("ann", "here", LEASE);
         inDublin += seconds(60);
-        assertEquals(1, dublin.size());
-        dublin.expire();
         assertEquals(0, dublin.size());
+        assertTrue(dublin.renew("ann").isBottom());
+
+        dublin.put("bob", "here", LEASE);
+        assertEquals(Set.of("bob"), dublin.state().store().keys());
+        assertEquals(Set.of("ann"), dublin.expire());
     }
 
     @Test

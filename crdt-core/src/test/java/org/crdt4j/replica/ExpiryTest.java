@@ -257,7 +257,9 @@ final class ExpiryTest {
     void tickOfAClosedReplica_doesNothing() {
         online(eu).put("ann", "here", LEASE);
         eu.close();
+        VersionVector before = eu.version();
         pass(LEASE, eu);
-        assertEquals(1, online(eu).size());
+        assertEquals(before, eu.version());
+        assertEquals(0, online(eu).size());
     }
 }

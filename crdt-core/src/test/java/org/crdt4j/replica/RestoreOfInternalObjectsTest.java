@@ -99,6 +99,24 @@ final class RestoreOfInternalObjectsTest {
         assertRepaired(18, open(restored.id(), copy(backup)), "reopened");
     }
 
+    @Test
+    void entryThatMovesToTheNewIdentity_keepsTheRestOfItsLease() {
+        sell(eu, 10);
+        Storage backup = copy(disk);
+        sell(eu, 5);
+        Talk.among(eu, us);
+        Replica restored = open(EU, backup);
+        restored.expiringMap("codes").put("ann", "4711", Duration.ofMillis(900));
+        now += 899;
+
+        Talk.among(us, restored);
+
+        assertRepaired(15, restored, "");
+        assertEquals(1, restored.expiringMap("codes").size());
+        now++;
+        assertEquals(0, restored.expiringMap("codes").size());
+    }
+
     /** A version that covers a retirement leaves out the retired replica. That must not hide its changes from the other history. */
     @Test
     void retirementsInBothHistories_loseNoChangeOfTheRetired() {

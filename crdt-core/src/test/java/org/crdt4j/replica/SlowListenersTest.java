@@ -21,6 +21,7 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.house.Scale;
+import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpPnCounter;
 import org.junit.jupiter.api.Test;
@@ -150,6 +151,27 @@ class SlowListenersTest {
         assertEquals(1, told.size());
         assertEquals(Set.of("new"), told.get(0).added().keySet());
         assertEquals(Set.of("gone meanwhile"), told.get(0).removed().keySet());
+    }
+
+    @Test
+    void expiredEntryOfANestedMap_isHeardOnce_althoughItsRemovalComesLater() {
+        var type = ExpiringMap.<String, Integer>type();
+        us.mapOf("rooms", type).update("hall", room -> room.put("ann", 1, Duration.ofSeconds(1)));
+        Talk.exchange(us, eu);
+        List<Object> told = new ArrayList<>();
+        eu.mapOf("rooms", type)
+                .onChange(change -> told.add(change.change().updated().keySet()));
+        stopCalls(eu);
+
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+        eu.tick(); // it leaves the removal to the author
+        goOn();
+        assertEquals(List.of(Set.of("hall")), told);
+
+        stopCalls(eu);
+        eu.expire();
+        goOn();
+        assertEquals(List.of(Set.of("hall")), told);
     }
 
     @Test

@@ -2,7 +2,7 @@
 /**
  * Removes the entries of expiring maps whose lease has run out, and the objects whose time to live is over.
  *
- * <p>{@code Expiry} is the entry point. {@code Leases} drives the expiring maps, {@code NestedLeases} those inside other maps, and a {@code
+ * <p>{@code Expiry} is the entry point. {@code Leases} drives the expiring maps, including those inside other maps, and a {@code
  * Lifetime} the objects of one prefix.
  *
  * <p>For example, a set with a time to live has x from event A:1. Replica A deletes it on time, and notes that the object had the clock A:1.
