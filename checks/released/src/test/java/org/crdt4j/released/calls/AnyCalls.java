@@ -13,6 +13,9 @@ public interface AnyCalls {
     /** The class of the values, whether the objects have listeners, and whether the clock stands. */
     String SETTING = "setting";
 
+    /** The time of the first replica's clock. */
+    String CLOCK = "clock";
+
     /** The method with its arguments, followed by the calls that its function makes. */
     String CALL = "call";
 

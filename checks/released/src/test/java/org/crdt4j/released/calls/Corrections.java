@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 public final class Corrections {
     private static final Map<String, Predicate<Difference>> CASES = Map.ofEntries(
             Map.entry("isEmpty after the last removal", Corrections::emptiedObjectIsEmpty),
+            Map.entry("an operation with a future time", TimeCorrections::operationFromTheFutureIsRefused),
+            Map.entry("the stored time of a write", TimeCorrections::storedTimeHasMicroseconds),
+            Map.entry("two writes in one millisecond", TimeCorrections::putWinsByItsMicroseconds),
             Map.entry("one note for an expiry", Corrections::expiryMakesFewerEvents));
 
     private static final Set<String> NO_CONTENT = Set.of("{}", "[]", "\"\"", "false", "0 as Long");
@@ -69,7 +72,7 @@ public final class Corrections {
                 .toList();
     }
 
-    private static int count(String part, String text) {
+    static int count(String part, String text) {
         return text.split(Pattern.quote(part), -1).length - 1;
     }
 }

@@ -164,6 +164,7 @@ final class Walk {
         String values = Shown.resultOf(() -> reader.apply(0)) + " | " + Shown.resultOf(() -> reader.apply(1));
         Map<String, String> step = Map.of(
                 AnyCalls.SETTING, dice.setting(),
+                AnyCalls.CLOCK, dice.now.toString(),
                 AnyCalls.CALL, String.join("; ", calls),
                 AnyCalls.VALUES, values,
                 AnyCalls.RESULT, result,
