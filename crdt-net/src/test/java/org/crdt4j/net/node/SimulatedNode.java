@@ -397,7 +397,10 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             Reaction reaction = replica.receive(data.body());
             step(engine -> engine.reacted(end.link, data, reaction, cluster.now));
             Readiness readiness = engine.peers().readiness();
-            if (!readiness.hasData() && readiness.targets().stream().anyMatch(replica::covers)) {
+            // A fake replica has no versions, so the first message of a peer with the data counts as that data.
+            boolean isShownToAFake = replica instanceof FakeReplica && end.link.showsData;
+            if (!readiness.hasData()
+                    && (isShownToAFake || readiness.targets().stream().anyMatch(replica::covers))) {
                 step(engine -> readiness.complete());
             }
         } catch (CorruptDataException e) {
