@@ -15,9 +15,11 @@ import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Tagged;
+import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.ReplicatedExpiringMap;
 
 /** Two replicas of one object, on the sides 0 and 1. */
 interface Pair extends AutoCloseable {
@@ -55,6 +57,20 @@ interface Pair extends AutoCloseable {
 
     @Override
     default void close() {}
+
+    /**
+     * Returns an object after the calls that the manual of the last release demands before an expiring map is read or saved. Without them,
+     * that release shows the entries whose leases have ended.
+     */
+    static Object expired(Object object) {
+        if (object instanceof ExpiringMap<?, ?> plain) {
+            plain.expire();
+            plain.removeExpired();
+        } else if (object instanceof ReplicatedExpiringMap<?, ?> handle) {
+            handle.expire();
+        }
+        return object;
+    }
 
     /** Objects in two instances of {@link Replica}. */
     final class Handles implements Pair {

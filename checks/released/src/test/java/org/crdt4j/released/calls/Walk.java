@@ -55,6 +55,8 @@ final class Walk {
         steps.add(stepWith("nothing"));
         for (int left = dice.steps(); left > 0; left--) {
             dice.advance();
+            Pair.expired(pair.object(0));
+            Pair.expired(pair.object(1));
             int side = dice.oneIn(3) ? 1 : 0;
             calls.add("at " + side);
             steps.add(stepWith(Shown.resultOf(() -> act(side))));
@@ -179,7 +181,7 @@ final class Walk {
 
     /* A record shows a change in place even if it was not stored, so the stored fields are read too. */
     private Object read(int side) {
-        Object object = pair.object(side);
+        Object object = Pair.expired(pair.object(side));
         Object value = valueOf(object);
         Object form = value;
         if (isRecord) {
