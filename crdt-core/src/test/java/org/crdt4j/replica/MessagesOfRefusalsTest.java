@@ -22,7 +22,7 @@ class MessagesOfRefusalsTest {
         assertEquals(
                 "the time of this write, 2026-03-02T09:02:00Z, is more than maxSkew ahead of this replica's clock, which"
                         + " allows times up to 2026-03-02T09:01:00Z. Pass the time at which the change happened, in"
-                        + " milliseconds, and check the clock",
+                        + " milliseconds if it is a number, and check the clock",
                 refusal.getMessage());
     }
 
