@@ -74,9 +74,10 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
     }
 
     /**
-     * Lets the clients of all servers learn that access to a space was granted or revoked. The request is stored, so a server without
-     * notifications finds it within {@link SpacesBuilder#pollEvery}. A revoked user gets no more changes even without this call, but keeps
-     * the space until its next change or {@linkplain Builder#recheckEvery check}. For that reason, a failure of the store is only logged.
+     * Lets the clients of all servers learn that access to a space was granted or revoked. The request is stored in the background, so a
+     * server without notifications finds it within {@link SpacesBuilder#pollEvery}. A revoked user gets no more changes even without this call, but keeps
+     * the space until its next change or {@linkplain Builder#recheckEvery check}. For that reason, this method does not wait for the
+     * store, and a failure of the store is only logged.
      */
     public void accessChanged(String space) {
         hub.accessChanged(Store.checkName(space));

@@ -78,6 +78,10 @@ public final class Hub implements SocketEndpoint {
     private final LogLimit logLimit = new LogLimit();
     private volatile boolean isClosed;
 
+    /* The caller of accessChanged may hold a transaction or the pool's last connection, for which the store would wait. */
+    private final Set<String> unstoredAccessChanges = ConcurrentHashMap.newKeySet();
+    private final Runnable storeAccessChangesSoon;
+
     /* A round of polling takes one query in each tick. The queue of the trigger owns the iterator. */
     private final Runnable pollSoon;
     private Iterator<String> unpolled = Collections.emptyIterator();
@@ -96,6 +100,8 @@ public final class Hub implements SocketEndpoint {
         signer = new VersionSigner(spaces.store());
         accessLog = new AccessLog(spaces::store, Secrets.SPACE, "devices", System::nanoTime);
         pollSoon = SerialQueue.afresh(spaces.threads().connections).coalescing(this::poll);
+        storeAccessChangesSoon =
+                SerialQueue.afresh(spaces.threads().connections).coalescing(this::storeAccessChanges);
         news = spaces.store().listen(new News());
         /* Until a restore is noticed, a copy may have been served with a tag of the restored log and the content of the lost one. */
         replacements = spaces.onReplaced(space -> hint(space, Frame.NO_TAG));
@@ -214,10 +220,19 @@ public final class Hub implements SocketEndpoint {
     public void accessChanged(String space) {
         watchersOf(space).forEach(Watch::recheckSoon);
         signalSoon(space, ACCESS_CHANGED, new byte[0]);
-        try {
-            accessLog.add(space);
-        } catch (RuntimeException failure) { // the other servers check at intervals too
-            failed("other servers cannot be reached now", failure);
+        unstoredAccessChanges.add(space);
+        storeAccessChangesSoon.run();
+    }
+
+    private void storeAccessChanges() {
+        for (Iterator<String> unstored = unstoredAccessChanges.iterator(); unstored.hasNext(); ) {
+            String space = unstored.next();
+            unstored.remove();
+            try {
+                accessLog.add(space);
+            } catch (RuntimeException failure) { // the other servers check at intervals too
+                failed("other servers cannot be reached now", failure);
+            }
         }
     }
 

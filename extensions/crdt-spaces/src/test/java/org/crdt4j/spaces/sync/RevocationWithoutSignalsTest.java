@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.time.Duration;
 import java.util.Set;
@@ -9,6 +10,7 @@ import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
+import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.junit.jupiter.api.Test;
@@ -29,12 +31,25 @@ final class RevocationWithoutSignalsTest {
             devices.access.put("ann list", Access.NONE);
             revoking.process().line().holdBefore("signal").fail();
             revoking.endpoint().accessChanged("list");
-            Line.until(() -> {
-                other.endpoint().tick();
-                return ann.status("list").state() == State.DENIED;
-            });
+            Line.until(() -> !database.marks(Secrets.SPACE, "access/", "", 1).isEmpty());
+            other.endpoint().tick();
+            Line.until(() -> ann.status("list").state() == State.DENIED);
 
             assertEquals(Set.of(), ClientsTest.items(ann.space("list")));
+        }
+    }
+
+    @Test
+    void theCallDoesNotWaitForTheStore() {
+        try (Devices devices = new Devices()) {
+            Server server = devices.server(new MemoryStore());
+            devices.device("ann", server).synced("list");
+            Line.Held locked = server.process().line().holdBefore("mark");
+
+            assertTimeoutPreemptively(
+                    Duration.ofMinutes(1), () -> server.endpoint().accessChanged("list"));
+            locked.awaitArrival();
+            locked.resume();
         }
     }
 }
