@@ -15,18 +15,20 @@ final class HandshakeLogin {
     private final Handshake handshake;
 
     /* Ticks fall behind on a busy server, and a clock can be set back. So the end that comes first counts. */
-    private final long endTick;
-    private final long endMillis;
+    private final long openedTick;
+    private final long openedMillis;
+    private final long lifeMillis;
 
     private volatile boolean isReliedOn;
+    private volatile boolean hasEnded;
 
     HandshakeLogin(Hub hub, Handshake handshake) {
         this.hub = hub;
         this.handshake = handshake.onLoginRead(() -> isReliedOn = true);
         Instant now = hub.rules.clock().instant();
-        long millis = LoginTime.left(handshake, now).toMillis();
-        endTick = hub.now() + millis * EndpointSettings.TICKS_A_SECOND / 1_000 + 1;
-        endMillis = now.toEpochMilli() + millis;
+        lifeMillis = LoginTime.left(handshake, now).toMillis();
+        openedTick = hub.now();
+        openedMillis = now.toEpochMilli();
     }
 
     /** Returns the handshake for the authenticator. */
@@ -34,8 +36,21 @@ final class HandshakeLogin {
         return handshake;
     }
 
-    /** Returns whether the connection relies on this login, and its time is over. */
-    boolean endsTheConnection() {
-        return isReliedOn && (hub.now() > endTick || hub.rules.clock().millis() > endMillis);
+    /** Returns whether the connection relies on this login, and its time is over. Once that is true, it stays so. */
+    boolean hasEnded() {
+        if (!hasEnded && isReliedOn && isOlderThan(lifeMillis)) {
+            hasEnded = true;
+        }
+        return hasEnded;
+    }
+
+    /** Returns whether an upload that has begun before the end may still finish. */
+    boolean letsUploadsFinish() {
+        return !isOlderThan(LoginTime.LONGEST.toMillis());
+    }
+
+    private boolean isOlderThan(long millis) {
+        return hub.now() - openedTick > millis * EndpointSettings.TICKS_A_SECOND / 1_000 + 1
+                || hub.rules.clock().millis() - openedMillis > millis;
     }
 }

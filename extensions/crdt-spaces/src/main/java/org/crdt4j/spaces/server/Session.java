@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.CorruptDataException;
@@ -87,7 +88,14 @@ final class Session implements QueuedSession {
     private long recheckAt;
     private long beatAt;
 
+    /* Whether the next message has begun to arrive in parts before the end of the login. The thread of the web server owns it. */
+    private boolean hasBegunInTime;
+
     /* The following fields are also read by the web server and the timer, which must not wait for the application. */
+
+    /* The messages that have begun in that way and are not handled yet, and whether an upload is waiting for its answer. */
+    private final AtomicInteger arriving = new AtomicInteger();
+    private volatile boolean isStoring;
 
     /* null until the client is admitted */
     private volatile @Nullable DeviceKey key;
@@ -130,20 +138,42 @@ final class Session implements QueuedSession {
     }
 
     @Override
+    public void messageBegins() {
+        hasBegunInTime = key != null && !login.hasEnded();
+        if (hasBegunInTime) {
+            arriving.incrementAndGet();
+        }
+    }
+
+    @Override
     public void receive(byte[] message) {
-        queue.runAndWait(() -> runAndServe(() -> take(message, message.length)));
+        queue.runAndWait(taking(message, message.length));
     }
 
     /* No message is quick, since nearly all call the authenticator or the access rule. */
     @Override
     public CompletableFuture<Void> enqueue(byte[] message, boolean mayRunHere) {
+        Runnable taking = taking(message, 0);
         return TAKEN.thenComposeAsync(
                 unused -> {
                     messageTaken = TAKEN;
-                    runAndServe(() -> take(message, 0));
+                    taking.run();
                     return messageTaken;
                 },
                 queue);
+    }
+
+    /* A message that begins after the end of the login is dropped. The client repeats it on its next connection. */
+    private Runnable taking(byte[] message, int uncountedBytes) {
+        boolean isCounted = hasBegunInTime;
+        hasBegunInTime = false;
+        Runnable step = isCounted || !login.hasEnded() ? () -> take(message, uncountedBytes) : () -> {};
+        return () -> {
+            runAndServe(step);
+            if (isCounted) {
+                arriving.decrementAndGet();
+            }
+        };
     }
 
     /** Lets the message that is being handled count as unhandled until a future completes. */
@@ -326,12 +356,26 @@ final class Session implements QueuedSession {
 
     /** Sends a frame. Thread-safe, except for a state. */
     void send(Frame frame) {
+        if (login.hasEnded() && !maySendAfterTheLogin(frame)) {
+            return;
+        }
         if (frame instanceof Frame.State) { // it may have values of a class that another server has introduced
             describeClasses(hub.spaces.classes()::current);
         }
         byte[] bytes = Frames.encode(frame);
         allowance.spend(bytes.length);
         connection.send(bytes);
+    }
+
+    /* An answer that has changes of others is not sent. The client learns on its next connection that its upload is stored. */
+    private static boolean maySendAfterTheLogin(Frame frame) {
+        return frame instanceof Frame.Time
+                || frame instanceof Frame.Renew
+                || frame instanceof Frame.Classes
+                || frame instanceof Frame.Reason
+                || frame instanceof Frame.Refused
+                || frame instanceof Frame.Declined
+                || (frame instanceof Frame.State state && state.totalBytes() == 0);
     }
 
     /** Whether the socket has taken nearly all that was sent. */
@@ -357,8 +401,9 @@ final class Session implements QueuedSession {
         steps.tick(now);
     }
 
+    /* An upload that takes longer than a login lasts would otherwise start again on each connection. */
     private void endWithTheLogin() {
-        if (login.endsTheConnection()) {
+        if (login.hasEnded() && !((arriving.get() > 0 || isStoring) && login.letsUploadsFinish())) {
             end(RECONNECT, LOGIN_IS_DUE);
         }
     }
@@ -432,6 +477,7 @@ final class Session implements QueuedSession {
             if (!isOver) {
                 step.run();
                 serve();
+                isStoring = requests.hasUpload();
             }
         } catch (Violation | CorruptDataException refusal) {
             Kind kind = refusal instanceof Violation violation ? violation.kind : Kind.OTHER;

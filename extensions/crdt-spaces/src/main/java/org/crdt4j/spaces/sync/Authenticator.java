@@ -9,7 +9,8 @@ import org.crdt4j.spaces.socket.Handshake;
  *
  * <p>A client renews its token on the open socket, but the handshake stays as it was. So if the authenticator reads the principal, a header or a
  * cookie of the handshake, the server closes the socket within 5 seconds after the bearer token of the handshake has expired, and after 15
- * minutes at most. The client connects again with a token from its supplier, and loses no change.
+ * minutes at most. The client connects again with a token from its supplier, and loses no change. An upload that is arriving at the
+ * expiry may finish within those 15 minutes.
  *
  * @param <U> the application's class for a user
  */

@@ -39,7 +39,6 @@ final class EditorSocket implements QueuedSession {
     private final YEditors editors;
     private final SocketLogin login;
     private final SocketConnection connection;
-    private final long openedAt;
 
     /* Runs the documents one at a time, while none is granted and the threads for such sockets are used up. */
     private final SerialQueue firstRequests;
@@ -51,6 +50,9 @@ final class EditorSocket implements QueuedSession {
     private final Cleanup failing = new Cleanup(this::closeAsFailed);
     private final Cleanup leaving = new Cleanup(this::leaveDocuments);
 
+    /* the time at which the next message began, if it arrives in parts */
+    private @Nullable Long arrivingSince;
+
     /* at most one is set */
     private @Nullable Single single;
     private @Nullable HocuspocusSocket shared;
@@ -58,8 +60,7 @@ final class EditorSocket implements QueuedSession {
     EditorSocket(YEditors editors, Handshake handshake, SocketConnection connection) {
         this.editors = editors;
         this.connection = connection;
-        this.openedAt = editors.rooms.nanoTime.getAsLong();
-        this.login = SocketLogin.of(handshake, openedAt);
+        this.login = SocketLogin.of(handshake, editors.rooms.nanoTime.getAsLong());
         this.firstRequests = SerialQueue.on(editors.workers);
     }
 
@@ -98,6 +99,13 @@ final class EditorSocket implements QueuedSession {
     }
 
     @Override
+    public void messageBegins() {
+        long now = editors.rooms.nanoTime.getAsLong();
+        arrivingSince = now;
+        login.uploads().add(now);
+    }
+
+    @Override
     public void receive(byte[] message) {
         try {
             Task task = route(message);
@@ -131,6 +139,23 @@ final class EditorSocket implements QueuedSession {
     }
 
     private @Nullable Task route(byte[] message) {
+        Long beganAt = arrivingSince;
+        if (beganAt == null) {
+            return route(message, editors.rooms.nanoTime.getAsLong());
+        }
+        arrivingSince = null;
+        Task task = route(message, beganAt);
+        if (task == null) {
+            login.uploads().finish(beganAt);
+            return null;
+        }
+        return new Task(task.queue(), task.isSlow(), () -> {
+            task.action().run(); // a failure closes the socket
+            login.uploads().finish(beganAt);
+        });
+    }
+
+    private @Nullable Task route(byte[] message, long beganAt) {
         if (!isReady(connection) && isStranger()) { // it could fill the heap with refusals
             connection.close(YSession.RECONNECT, "the refusals are not read");
             return null;
@@ -139,25 +164,25 @@ final class EditorSocket implements QueuedSession {
         }
         try {
             if (single != null) {
-                return new Task(single.queue, isCustom(message), single.receiving(message));
+                return new Task(single.queue, isCustom(message), single.receiving(message, beganAt));
             }
-            return shared != null ? shared.route(message) : begin(message);
+            return shared != null ? shared.route(message, beganAt) : begin(message, beganAt);
         } catch (CorruptDataException invalid) {
             refuse(invalid);
             return null;
         }
     }
 
-    private @Nullable Task begin(byte[] message) {
+    private @Nullable Task begin(byte[] message, long beganAt) {
         if (new ByteInput(message).octet() == Messages.SYNC) {
             single = new Single();
-            return single.opening(message, takeEarly());
+            return single.opening(message, takeEarly(), beganAt);
         } else if (login.handshake().path().isEmpty() || HocuspocusSocket.asksForADocument(message)) {
             shared = new HocuspocusSocket(editors, login, connection, this::execute, this::admit);
             for (byte[] before : takeEarly()) {
-                Task unused = shared.route(before); // there is none, since no document is open
+                Task unused = shared.route(before, beganAt); // there is none, since no document is open
             }
-            return shared.route(message);
+            return shared.route(message, beganAt);
         } else if (earlyBytes + message.length <= EARLY_BYTES) {
             earlyBytes += message.length + BYTES_OF_AN_EARLY_MESSAGE;
             early.add(message);
@@ -231,7 +256,7 @@ final class EditorSocket implements QueuedSession {
 
     /** Closes the socket if it has not been granted any document in time. */
     void tick(long now) {
-        if (now - openedAt >= PATIENCE_NANOS) {
+        if (now - login.openedAt() >= PATIENCE_NANOS) {
             connection.close(YSession.RECONNECT, "no document was opened");
             editors.strangers.remove(this);
         }
@@ -281,18 +306,18 @@ final class EditorSocket implements QueuedSession {
         final DocumentConnection document =
                 new DocumentConnection(editors, login.handshake().path(), login, Protocol.Y_WEBSOCKET, this, queue);
 
-        Task opening(byte[] request, List<byte[]> before) {
+        Task opening(byte[] request, List<byte[]> before, long beganAt) {
             return new Task(queue, true, () -> {
                 document.authenticate(login.handshake().parameter("token").orElse(""));
-                receiving(request).run();
-                before.forEach(message -> receiving(message).run());
+                receiving(request, beganAt).run();
+                before.forEach(message -> receiving(message, beganAt).run());
             });
         }
 
-        Runnable receiving(byte[] message) {
+        Runnable receiving(byte[] message, long beganAt) {
             return () -> {
                 ByteInput in = new ByteInput(message);
-                document.receive(in.number(), in);
+                document.receive(in.number(), in, beganAt);
             };
         }
 

@@ -103,9 +103,9 @@ final class HocuspocusSocket {
         return kind == Messages.STATELESS || Hooks.isCustom(Protocol.HOCUSPOCUS, kind);
     }
 
-    /** Returns what has to be done for a message; null if there is nothing. */
+    /** Returns what has to be done for a message that began to arrive at a time; null if there is nothing. */
     @Nullable
-    Task route(byte[] message) {
+    Task route(byte[] message, long beganAt) {
         if (message.length == 1 && (message[0] == PING || message[0] == PONG)) {
             return null;
         }
@@ -123,21 +123,21 @@ final class HocuspocusSocket {
             hasCarriedAToken = true;
             String token = in.string();
             boolean knowsClose = token.isEmpty() || in.hasMore(); // version 4 appends its number
-            return open(name, opened -> opened.authenticate(token, knowsClose));
+            return open(name, beganAt, opened -> opened.authenticate(token, knowsClose));
         } else if (address == null || !address.isOpen()) {
             if (kind == Messages.STATELESS) {
                 keep(new Early(name, in.string()));
             } else if (!hasCarriedAToken && asksForADocument(message)) {
-                return open(name, opened -> {
+                return open(name, beganAt, opened -> {
                     opened.authenticateUnasked();
-                    opened.receive(kind, in);
+                    opened.receive(kind, in, beganAt);
                 });
             }
             return null;
         } else if (kind == Messages.CLOSE) {
             return address.leave();
         }
-        return new Task(address.queue, isForAHook(kind), () -> address.receive(kind, in));
+        return new Task(address.queue, isForAHook(kind), () -> address.receive(kind, in, beganAt));
     }
 
     private void keep(Early message) {
@@ -160,7 +160,7 @@ final class HocuspocusSocket {
         return taken;
     }
 
-    private Task open(String name, Consumer<Address> authentication) {
+    private Task open(String name, long beganAt, Consumer<Address> authentication) {
         Address known = addresses.get(name);
         Address address = known == null ? new Address(name) : known;
         List<Early> texts = takeEarly(address.name);
@@ -182,7 +182,8 @@ final class HocuspocusSocket {
             for (Early message : texts) {
                 address.receive(
                         Messages.STATELESS,
-                        new ByteInput(new ByteOutput().string(message.text).toBytes()));
+                        new ByteInput(new ByteOutput().string(message.text).toBytes()),
+                        beganAt);
             }
         });
     }
@@ -251,10 +252,10 @@ final class HocuspocusSocket {
             return present;
         }
 
-        void receive(long kind, ByteInput in) {
+        void receive(long kind, ByteInput in, long beganAt) {
             DocumentConnection present = document;
             if (present != null) {
-                present.receive(kind, in);
+                present.receive(kind, in, beganAt);
             }
         }
 

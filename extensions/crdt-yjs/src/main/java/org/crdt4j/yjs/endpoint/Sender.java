@@ -22,10 +22,11 @@ final class Sender {
     static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /* Both providers reconnect after 30 seconds without a message. */
-    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
+    static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    static final byte[] KEEP_ALIVE = Messages.presence(Map.of());
 
     private static final int LONGEST_REASON = 110;
-    private static final byte[] KEEP_ALIVE = Messages.presence(Map.of());
     private static final byte[] ACKNOWLEDGEMENT = Messages.status(true);
 
     private final Room room;

@@ -64,6 +64,9 @@ public final class YGrant {
      * <p>The grant may outlast the login of its socket. But the principal of the handshake cannot renew it after that login has ended: unless the
      * access function reads a {@linkplain YRequest#token token} that the page has sent, the provider then has to reconnect too.
      *
+     * <p>A large message that is on its way when the grant ends may finish, until 15 minutes after the grant was given. The page gets no new
+     * content meanwhile, and then has to reconnect.
+     *
      * @param time how long it lasts; zero or less refuses the request
      */
     public YGrant validFor(Duration time) {

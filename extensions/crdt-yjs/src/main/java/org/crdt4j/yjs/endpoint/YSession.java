@@ -423,6 +423,11 @@ public final class YSession implements AutoCloseable {
         }
     }
 
+    /** Runs an action when the edits so far are stored and acknowledged. */
+    void afterStoring(Runnable action) {
+        guard(() -> room.afterStoring(0, action));
+    }
+
     void sendStateless(byte[] message) {
         if (protocol == Protocol.HOCUSPOCUS) {
             sender.send(message);

@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.security.Principal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
-import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.socket.link.QueuedSession;
 import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,8 +30,11 @@ final class SocketLoginTest implements SocketConnection {
 
     private final AtomicLong now = new AtomicLong();
     private final Replica replica = Replica.builder("dublin").open();
+    private Map<String, String> headers = Map.of("Cookie", "user=ann");
     private YEditors editors;
-    private SocketSession socket;
+    private QueuedSession socket;
+    private final Queue<byte[]> sent = new ConcurrentLinkedQueue<>();
+    private volatile long queuedBytes;
     private volatile int closeCode;
 
     @AfterEach
@@ -40,7 +47,7 @@ final class SocketLoginTest implements SocketConnection {
         YEditors.Builder builder = YEditors.builder(replica).access(access);
         builder.nanoTime = now::get;
         editors = builder.build();
-        socket = editors.open(Handshake.of("/", Map.of("Cookie", "user=ann"), user), this);
+        socket = (QueuedSession) editors.open(Handshake.of("/", headers, user), this);
     }
 
     private void sendToken(String document, String token) {
@@ -140,12 +147,106 @@ final class SocketLoginTest implements SocketConnection {
         assertEquals(0, closeCode);
     }
 
+    /** Opens a document whose grant ends within 10 minutes, and lets a message begin to arrive. */
+    private void beginUpload(Function<YRequest, YGrant> access) {
+        headers = Map.of("Authorization", "Bearer e30.eyJleHAiOjF9."); // it has expired, so the login lasts a minute
+        connect(null, access);
+        sendToken("notes", "ann");
+        socket.receive(new ByteOutput()
+                .string("notes")
+                .octet(Messages.SYNC)
+                .octet(Messages.STATE_VECTOR)
+                .octets(new byte[] {0})
+                .toBytes());
+        socket.messageBegins();
+    }
+
+    private void passTheEnd() {
+        pass(11);
+        editors.tick();
+        sent.clear();
+    }
+
+    private List<Integer> kindsSent() {
+        return sent.stream()
+                .map(message -> {
+                    ByteInput in = new ByteInput(message);
+                    assertEquals("notes", in.string());
+                    return (int) in.number();
+                })
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void uploadThatOutlastsItsGrant_isStoredAndAcknowledged_whileNoContentIsSent(boolean hasValidity) {
+        beginUpload(request -> hasValidity ? YGrant.write("ann").validFor(VALIDITY) : YGrant.write("ann"));
+        passTheEnd();
+        editors.document("notes").update(document -> document.text("other").insert(0, "secret"));
+        editors.accessChanged();
+        editors.tick();
+        assertEquals("a", type("a"));
+        assertEquals(List.of(Messages.STATUS), kindsSent());
+        assertEquals(0, closeCode);
+        assertEquals("a", type("b"));
+        assertEquals(YSession.RECONNECT, closeCode);
+    }
+
+    @Test
+    void uploadThatOutlastsItsGrant_getsSignsOfLife_for15MinutesAtMost() {
+        beginUpload(request -> YGrant.write("ann").validFor(VALIDITY));
+        pass(11);
+        editors.tick();
+        sent.clear();
+        pass(3);
+        editors.tick();
+        assertEquals(List.of(Messages.PRESENCE), kindsSent());
+        assertEquals(0, closeCode);
+        pass(1);
+        editors.tick();
+        assertEquals(YSession.RECONNECT, closeCode);
+    }
+
+    @Test
+    void uploadThatOutlastsItsGrant_endsAtARevocation() {
+        beginUpload(request -> now.get() == 0 ? YGrant.write("ann").validFor(VALIDITY) : YGrant.none());
+        passTheEnd();
+        editors.accessChanged();
+        assertEquals(YSession.RECONNECT, closeCode);
+        assertEquals("", type("a"));
+    }
+
+    @Test
+    void uploadThatBeginsAfterTheEnd_isNotStored() {
+        connect(null, request -> YGrant.write("ann").validFor(VALIDITY));
+        sendToken("notes", "");
+        pass(11);
+        socket.messageBegins();
+        assertEquals("", type("a"));
+        assertEquals(YSession.RECONNECT, closeCode);
+    }
+
+    @Test
+    void downloadThatOutlastsItsGrant_finishes_whileNoEditIsStored() {
+        connect(null, request -> YGrant.write("ann").validFor(VALIDITY));
+        sendToken("notes", "");
+        queuedBytes = 2 << 20;
+        passTheEnd();
+        assertEquals("", type("a"));
+        assertEquals(0, closeCode);
+        queuedBytes = 0;
+        editors.tick();
+        assertEquals(YSession.RECONNECT, closeCode);
+    }
+
     @Override
-    public void send(byte[] message) {}
+    public void send(byte[] message) {
+        sent.add(message);
+    }
 
     @Override
     public long queuedBytes() {
-        return 0;
+        return queuedBytes;
     }
 
     @Override

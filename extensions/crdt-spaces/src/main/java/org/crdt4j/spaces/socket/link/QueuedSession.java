@@ -10,6 +10,9 @@ import org.crdt4j.spaces.socket.SocketSession;
  */
 public interface QueuedSession extends SocketSession {
 
+    /** Takes the news that a message has begun to arrive in parts. It is the next one that is enqueued. This must not block. */
+    default void messageBegins() {}
+
     /**
      * Adds a message to its queue, and returns a future that completes when the message is handled.
      *

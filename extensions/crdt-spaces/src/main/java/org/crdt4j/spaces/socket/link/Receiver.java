@@ -105,7 +105,11 @@ final class Receiver {
     private boolean assemble(SocketSession receiver, Part part) {
         int limit = receiver.maxMessageBytes();
         boolean fits = (long) assembly.size() + part.bytes.remaining() <= limit;
+        boolean begins = assembly.size() == 0 && part.bytes.hasRemaining() && !part.isLast;
         if (unhandledBytes <= MAX_UNHANDLED_BYTES && fits && assembly.add(part.bytes, limit, receiver)) {
+            if (begins && receiver instanceof QueuedSession queued) {
+                queued.messageBegins();
+            }
             return !part.isLast || deliver(receiver, part);
         } else if (unhandledBytes > 0) {
             paused = part;

@@ -28,6 +28,7 @@ final class LinkTest {
     private final Queue<Runnable> later = new ArrayDeque<>();
     private final List<String> sessions = new ArrayList<>();
     private final List<CompletableFuture<Void>> queued = new ArrayList<>();
+    private final List<Integer> begun = new ArrayList<>();
     private final Links links = new Links((handshake, connection) -> session(handshake.path()), later::add, LIMIT);
 
     private final class Client implements Wire {
@@ -73,6 +74,11 @@ final class LinkTest {
         }
 
         @Override
+        public void messageBegins() {
+            begun.add(queued.size());
+        }
+
+        @Override
         public CompletableFuture<Void> enqueue(byte[] message, boolean mayRunHere) {
             queued.add(new CompletableFuture<>());
             return queued.get(queued.size() - 1);
@@ -93,6 +99,18 @@ final class LinkTest {
         public void closed() {
             throw new AssertionError("a link must not wait for this session");
         }
+    }
+
+    @Test
+    void queuedSession_hearsOnceOfEachMessageThatArrivesInParts() {
+        Link link = new Client("queued").link;
+        link.receive(ByteBuffer.allocate(10), true);
+        link.receive(ByteBuffer.allocate(10), false);
+        assertEquals(List.of(1), begun);
+        link.receive(ByteBuffer.allocate(10), false);
+        link.receive(ByteBuffer.allocate(10), true);
+        assertEquals(List.of(1), begun);
+        assertEquals(2, queued.size());
     }
 
     private SocketSession session(String name) {
