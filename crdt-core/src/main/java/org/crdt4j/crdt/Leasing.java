@@ -22,8 +22,8 @@ public interface Leasing {
      */
     void continueLeases(Leasing other, DotCover known);
 
-    /** Reports the entries whose leases have ended to the observer, unless it knows of them. */
-    void hideEnded();
+    /** Lets a plain object report a portion of the entries whose leases have ended, and which the join has not overwritten. */
+    void afterJoin();
 
     /** Forgets all leases, since the object was emptied. */
     void forgetLeases();

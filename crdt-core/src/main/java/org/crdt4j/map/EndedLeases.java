@@ -14,25 +14,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class EndedLeases {
 
-    static final EndedLeases NONE = new EndedLeases(DotMap.empty(), null, 0, null);
+    static final EndedLeases NONE = new EndedLeases(DotMap.empty(), null, 0, 0, null);
 
     private final DotMap<Object, DotSet> hidden;
     private final @Nullable DueLeases due;
     private final long time;
+    private final int savedBefore;
 
     /* the path of the map that asks; null for the outermost one */
     private final @Nullable Object map;
 
-    private EndedLeases(DotMap<Object, DotSet> hidden, @Nullable DueLeases due, long time, @Nullable Object map) {
+    private EndedLeases(
+            DotMap<Object, DotSet> hidden, @Nullable DueLeases due, long time, int savedBefore, @Nullable Object map) {
         this.hidden = hidden;
         this.due = due;
         this.time = time;
+        this.savedBefore = savedBefore;
         this.map = map;
     }
 
     /** Returns the hidden writes, and those that are due at a time. */
     static EndedLeases of(DotMap<Object, DotSet> hidden, @Nullable DueLeases due, long time) {
-        return hidden.isEmpty() && due == null ? NONE : new EndedLeases(hidden, due, time, null);
+        return hidden.isEmpty() && due == null
+                ? NONE
+                : new EndedLeases(hidden, due, time, due == null ? 0 : due.countSaved(), null);
     }
 
     boolean isEmpty() {
@@ -41,7 +46,7 @@ final class EndedLeases {
 
     /** Returns these writes as the child under a key sees them. */
     EndedLeases within(Object key) {
-        return isEmpty() ? this : new EndedLeases(hidden, due, time, EntryPath.of(map, key));
+        return isEmpty() ? this : new EndedLeases(hidden, due, time, savedBefore, EntryPath.of(map, key));
     }
 
     /** Returns whether the newest of the writes of a key has ended. */
@@ -53,13 +58,13 @@ final class EndedLeases {
         Dot newest = EntryPath.newest(writes);
         DotSet known = hidden.get(path);
         return known == null
-                ? due != null && due.has(path, newest, time)
+                ? due != null && due.has(path, newest, time, savedBefore)
                 : known.contains(newest.replica(), newest.counter());
     }
 
     /** Returns the number of ended writes in the whole object. */
     int count() {
-        return hidden.size() + (due == null ? 0 : due.countUpTo(Integer.MAX_VALUE, time));
+        return hidden.size() + (due == null ? 0 : due.countUpTo(Integer.MAX_VALUE, time, savedBefore));
     }
 
     /** Passes on the keys of an expiring map whose entries have ended, and returns their number. */
@@ -75,14 +80,14 @@ final class EndedLeases {
             }
         };
         /* It visits this map or the ended writes of the whole object, whichever are fewer. */
-        int most = hidden.size() + (due == null ? 0 : due.countUpTo(store.size(), time));
+        int most = hidden.size() + (due == null ? 0 : due.countUpTo(store.size(), time, savedBefore));
         if (most >= store.size()) {
             store.keys().forEach(check);
         } else {
             Consumer<Object> inThisMap = path -> EntryPath.ifIn(map, path, check);
             hidden.keys().forEach(inThisMap);
             if (due != null) {
-                due.forEachKey(time, inThisMap);
+                due.forEachKey(time, savedBefore, inThisMap);
             }
         }
         return count[0];

@@ -97,10 +97,10 @@ final class LeaseTable {
         return hasDeadline() && earliest[1] <= now - zero;
     }
 
-    /** Passes on the rows that are due. It visits only the blocks of these rows. */
-    void forEachDue(long now, IntConsumer action) {
+    /** Passes on up to a number of the rows that are due. It visits only the blocks of these rows. */
+    void forEachDue(long now, int most, IntConsumer action) {
         if (hasDue(now)) {
-            visit(1, now - zero, Integer.MAX_VALUE, action);
+            visit(1, now - zero, most, action);
         }
     }
 
@@ -118,7 +118,7 @@ final class LeaseTable {
         }
         int count = 0;
         int first = (node - leaves()) * BLOCK;
-        for (int row = first; row < Math.min(size(), first + BLOCK); row++) {
+        for (int row = first; row < Math.min(size(), first + BLOCK) && count < enough; row++) {
             if (endOf(row) <= limit) {
                 action.accept(row);
                 count++;
@@ -143,9 +143,23 @@ final class LeaseTable {
         }
     }
 
+    /* The row is -1 if the change adds one. */
+    private void changeLent(DueLeases readers, int row, Runnable change) {
+        if (!readers.follow(row, change, 2L * authors.length)) {
+            lent = null;
+        }
+    }
+
     /** Measures the lease of another write of a key. */
     void begin(Object key, ReplicaId author, long event, long written, long lease, long deadline) {
-        recall();
+        if (lent == null) {
+            putRow(key, author, event, written, lease, deadline);
+        } else {
+            changeLent(lent, find(key), () -> putRow(key, author, event, written, lease, deadline));
+        }
+    }
+
+    private void putRow(Object key, ReplicaId author, long event, long written, long lease, long deadline) {
         if (size() == 0) {
             zero = deadline;
         }
@@ -185,7 +199,14 @@ final class LeaseTable {
     }
 
     void hide(int row) {
-        recall();
+        if (lent == null) {
+            hideRow(row);
+        } else {
+            changeLent(lent, row, () -> hideRow(row));
+        }
+    }
+
+    private void hideRow(int row) {
         long before = endOf(row);
         hidden[row] = true;
         moved(row, before, NEVER);
@@ -193,7 +214,14 @@ final class LeaseTable {
 
     /** Removes a row, and moves the last one into its place. */
     void remove(int row) {
-        recall();
+        if (lent == null) {
+            removeRow(row);
+        } else {
+            changeLent(lent, row, () -> removeRow(row));
+        }
+    }
+
+    private void removeRow(int row) {
         int last = size() - 1;
         long removed = endOf(row);
         long ofLast = endOf(last);

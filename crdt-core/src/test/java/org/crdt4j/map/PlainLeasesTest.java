@@ -17,6 +17,8 @@ import java.util.Random;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,13 @@ final class PlainLeasesTest {
     private ReplicaContext context(long id) {
         return ReplicaContext.of(
                 ReplicaId.of(id), new HybridClock(() -> Instant.ofEpochMilli(millis)), () -> millis * 1_000_000);
+    }
+
+    private static long bytesOf(Runnable action) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        action.run();
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     @Test
@@ -71,13 +80,55 @@ final class PlainLeasesTest {
             assertEquals(Optional.empty(), map.get(0));
         };
         reads.run(); // loads the classes
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadAllocatedBytes();
-        reads.run();
-        long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+        long bytes = bytesOf(reads);
         assertTrue(bytes < 1_000, bytes + " bytes");
         assertEquals(List.of(), heard);
         assertEquals(10_000, map.state().store().size());
+    }
+
+    @Test
+    void endThatAPutOrAJoinOverwrites_isOneChangeOfTheValue() {
+        var map = new ExpiringMap<String, String>(context(1));
+        var peer = new ExpiringMap<String, String>(context(2));
+        peer.join(map.put("ann", "old", LEASE));
+        List<MapChange<String, RegisterChange<String>>> heard = new ArrayList<>();
+        map.observe(heard::add);
+        peer.observe(heard::add);
+        millis += LEASE.toMillis();
+
+        peer.join(map.put("ann", "new", LEASE));
+
+        var change = Map.of("ann", new RegisterChange<>(Optional.of("old"), Optional.of("new"), List.of()));
+        assertEquals(
+                List.of(change, change), heard.stream().map(MapChange::updated).toList());
+    }
+
+    @Test
+    void write_removesAPortionOfTheEndedEntries_andCopiesNoneForASnapshot() {
+        var map = new ExpiringMap<Integer, Integer>(context(1));
+        for (int key = 0; key < 20_000; key++) {
+            map.put(key, key, LEASE);
+        }
+        millis += LEASE.toMillis();
+        Map<Integer, Integer> first = map.value();
+        map.put(-1, 0, LEASE); // loads the classes
+        assertEquals(20_001 - 129, map.frozenStore().size());
+
+        map.put(-1, 1, LEASE);
+        assertEquals(20_001 - 2 * 129, map.frozenStore().size());
+        long withoutSnapshot = bytesOf(() -> map.put(-1, 0, LEASE));
+        Map<Integer, Integer> second = map.value();
+        long withSnapshot = bytesOf(() -> map.put(19_999, 0, LEASE));
+        assertTrue(withSnapshot < withoutSnapshot + 300_000, withSnapshot + " bytes, against " + withoutSnapshot);
+
+        for (int write = 0; write < 160; write++) {
+            map.put(-1, write, LEASE);
+        }
+        assertEquals(2, map.frozenStore().size());
+        assertEquals(Map.of(), first);
+        assertEquals(Map.of(-1, 0), second);
+        assertEquals(List.of(-1), second.keySet().stream().toList());
+        map.checkInvariants();
     }
 
     @Test

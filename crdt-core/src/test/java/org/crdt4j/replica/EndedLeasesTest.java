@@ -4,6 +4,7 @@ package org.crdt4j.replica;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,8 @@ final class EndedLeasesTest {
     /* how many entries have left the model, by expiry or removal */
     private int ends;
 
+    private final List<Mirror> mirrors = new ArrayList<>();
+
     private Replica open(long id) {
         return Replica.builder("site-" + id)
                 .id(ReplicaId.of(id))
@@ -68,7 +71,7 @@ final class EndedLeasesTest {
         try (Replica replica = open(1);
                 Replica peer = open(2)) {
             peer.onPush(replica::receive);
-            List<Mirror> mirrors = new ArrayList<>();
+            mirrors.clear();
             List<Set<? extends Map.Entry<?, ?>>> snapshots = new ArrayList<>();
             List<Map<?, ?>> expected = new ArrayList<>();
             for (int step = 0; step < 300; step++) {
@@ -89,7 +92,8 @@ final class EndedLeasesTest {
             for (Mirror mirror : mirrors) {
                 assertEquals(List.of(), mirror.contradictions);
                 assertEquals(shown(), mirror.entries);
-                assertEquals(ends - mirror.endsBefore, mirror.removals, "each end is heard once");
+                assertEquals(
+                        ends - mirror.endsBefore - mirror.overwritten, mirror.removals, "each other end is heard once");
             }
         }
     }
@@ -101,10 +105,12 @@ final class EndedLeasesTest {
         long lease = 1L + random.nextInt(3_000);
         switch (random.nextInt(12)) {
             case 0, 1, 2 -> {
+                beforePut(own);
                 update(replica, map -> map.put(own, value, Duration.ofMillis(lease)));
                 put(own, value, lease);
             }
             case 3, 4 -> {
+                beforePut(key | 1);
                 update(peer, map -> map.put(key | 1, value, Duration.ofMillis(lease)));
                 put(key | 1, value, lease);
             }
@@ -145,8 +151,14 @@ final class EndedLeasesTest {
         } else {
             replica.update(body);
         }
-        dropEnded();
         renewed(key, fails ? null : before);
+        dropEnded();
+    }
+
+    private void beforePut(int key) {
+        for (Mirror mirror : mirrors) {
+            mirror.overwritten += !model.containsKey(key) && mirror.entries.containsKey(key) ? 1 : 0;
+        }
     }
 
     private void maintain(Replica replica, int key, Random random) {
@@ -225,6 +237,95 @@ final class EndedLeasesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void endThatIsOverwritten_isNotHeard_andAnyOtherOnce(int maps) {
+        depth = maps;
+        try (Replica replica = open(1);
+                Replica peer = open(2)) {
+            peer.onPush(replica::receive);
+            Mirror mirror = new Mirror(replica, false);
+            List<Consumer<Consumer<ExpiringMap<Integer, Integer>>>> writers = List.of(
+                    puts -> update(replica, puts),
+                    puts -> replica.update(tx -> update(tx, puts)),
+                    puts -> update(peer, puts));
+            for (var writer : writers) {
+                int before = mirror.removals;
+                writer.accept(map -> fill(map, 0, 3, 1));
+                millis += 5_000;
+                writer.accept(map -> fill(map, 0, 2, 2));
+                replica.expire();
+                assertEquals(Map.of(0, 2, 1, 2), mirror.entries);
+                assertEquals(before + 1, mirror.removals);
+            }
+            assertEquals(List.of(), mirror.contradictions);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void write_takesOnAPortionOfTheEnds_andLaterWritesTheRest(int maps) {
+        depth = maps;
+        try (Replica replica = open(1)) {
+            update(replica, map -> fill(map, 0, 1_000, 1));
+            Mirror mirror = new Mirror(replica, false);
+            millis += 5_000;
+            List<Map<Integer, Integer>> snapshots = new ArrayList<>();
+            for (int write = 1; write <= 8; write++) {
+                snapshots.add(read(replica, ExpiringMap::value));
+                replica.counter("other").increment();
+                assertEquals(Math.min(1_000, 129 * write), mirror.removals);
+            }
+            assertTrue(this.<Boolean>read(replica, ExpiringMap::isStoreEmpty));
+            for (Map<Integer, Integer> snapshot : snapshots) {
+                assertEquals(0, snapshot.size());
+                assertEquals(
+                        List.of(),
+                        snapshot.keySet().stream().filter(key -> key >= 0).toList());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void largeWrites_removeAsMuchAsTheyAdd(int maps) {
+        depth = maps;
+        try (Replica replica = open(1)) {
+            for (int round = 0; round < 5; round++) {
+                int first = 400 * round;
+                replica.update(tx -> update(tx, map -> fill(map, first, 400, 1)));
+                assertEquals(
+                        400,
+                        this.<Integer>read(replica, map -> map.frozenStore().size()));
+                millis += 5_000;
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void noEntryEnds_betweenReadsThatAreMadeTogether(int maps) {
+        depth = maps;
+        try (Replica replica = open(1)) {
+            update(replica, map -> map.put(0, 1, Duration.ofSeconds(1)));
+            put(0, 1, 1_000);
+            replica.readTogether(() -> {
+                checkReads(replica, 0);
+                millis += 5_000;
+                checkReads(replica, 0);
+                return true;
+            });
+            dropEnded();
+            checkReads(replica, 0);
+        }
+    }
+
+    private static void fill(ExpiringMap<Integer, Integer> map, int first, int count, int value) {
+        for (int key = first; key < first + count; key++) {
+            map.put(key, value, Duration.ofSeconds(1));
+        }
+    }
+
     private MapHandle<?, ?, ?> handle(ReplicaObjects objects) {
         return switch (depth) {
             case 0 -> objects.expiringMap(NAME);
@@ -275,6 +376,9 @@ final class EndedLeasesTest {
         final List<String> contradictions = new ArrayList<>();
         final int endsBefore = ends;
         int removals;
+
+        /* the ends that a put has overwritten before they were heard */
+        int overwritten;
 
         Mirror(Replica replica, boolean isByPrefix) {
             if (isByPrefix) {
