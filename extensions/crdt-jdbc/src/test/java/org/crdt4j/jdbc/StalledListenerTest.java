@@ -105,6 +105,7 @@ final class StalledListenerTest {
                 Duration.ofSeconds(1));
         fixtures.closing(receiver::close);
         receiver.start();
+        await("the receiver listens", () -> heard.beginnings.get() > 0);
         int cuts = CuttingSockets.CUTS.get();
         await("a notification is cut", () -> {
             sender.signal(CuttingSockets.CUT, bytes(""));
