@@ -99,8 +99,8 @@ class ChurnTest {
                 other.deltasSince(writer.version()).forEach(writer::receive);
             }
             if (number % 100 == 99) {
-                Stability stability =
-                        Stability.of(all.get(0).version().meet(all.get(1).version()));
+                var stable = all.get(0).version().meet(all.get(1).version());
+                Stability stability = Stability.of(stable, stable, id -> false);
                 all.forEach(replica -> replica.compact(stability));
                 if (number % OPERATIONS >= OPERATIONS / 2) {
                     sizes[number / OPERATIONS] += sizeOf(writer) / (OPERATIONS / 200);

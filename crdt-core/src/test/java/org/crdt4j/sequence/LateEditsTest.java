@@ -52,7 +52,7 @@ class LateEditsTest {
             inOffice.insert(1, "-");
             delete(office, 1, 2);
             if (round % 50 == 49) {
-                office.compact(Stability.of(office.version()));
+                office.compact(Stability.of(office.version(), office.version(), id -> false));
                 office.digest();
             }
         }

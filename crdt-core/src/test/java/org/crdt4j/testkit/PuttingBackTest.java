@@ -112,7 +112,7 @@ class PuttingBackTest {
                     Edited.remove(live, 1, 2);
                 }
             });
-            replica.compact(Stability.of(replica.version()));
+            replica.compact(Stability.of(replica.version(), replica.version(), id -> false));
         }
     }
 

@@ -59,7 +59,8 @@ final class TwoPeople {
 
     void compact() {
         sync();
-        Stability stability = Stability.of(ann.version().meet(bob.version()));
+        var stable = ann.version().meet(bob.version());
+        Stability stability = Stability.of(stable, stable, id -> false);
         ann.compact(stability);
         bob.compact(stability);
     }
