@@ -2,6 +2,8 @@
 package org.crdt4j.net.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.time.InstantSource;
@@ -48,5 +50,14 @@ final class PeerClocksTest {
         elapsed++;
         assertEquals(0, clocks.error(60_000));
         assertEquals(START + elapsed, clocks.confirmed(START + elapsed));
+    }
+
+    @Test
+    void node_asksForReportsUntilTheClocksAgree_evenIfTheApplicationNeverAsks() {
+        assertTrue(clocks.wantsReport());
+        clocks.heard(PEER, START + DAY);
+        assertTrue(clocks.wantsReport(), "one peer does not show which clock is wrong");
+        clocks.heard(ReplicaId.of(3), START);
+        assertFalse(clocks.wantsReport());
     }
 }
