@@ -81,7 +81,8 @@ public final class OpAddWinsSet<E> extends OpSet<E, AddWinsSet<E>, Causal<DotMap
     @CheckReturnValue
     public Operation<E> add(E element) {
         DotSet observed = dotsOf(kernel(), element);
-        return new Add<>(observed.isEmpty() ? element : storeOf(kernel()).keyLike(element), observed);
+        return preparation()
+                .note(new Add<>(observed.isEmpty() ? element : storeOf(kernel()).keyLike(element), observed));
     }
 
     /**
@@ -91,13 +92,13 @@ public final class OpAddWinsSet<E> extends OpSet<E, AddWinsSet<E>, Causal<DotMap
      */
     @CheckReturnValue
     public Operation<E> remove(E element) {
-        return new Remove<>(element, dotsOf(kernel(), element));
+        return preparation().note(new Remove<>(element, dotsOf(kernel(), element)));
     }
 
     /** Prepares to remove every element and cancel the adds that this replica has seen. */
     @CheckReturnValue
     public Operation<E> clear() {
-        return new Clear<>(seen());
+        return preparation().note(new Clear<>(seen()));
     }
 
     @Override

@@ -158,7 +158,7 @@ public final class OpCausalLog<E>
     /** Prepares to append a post with the present time, as an answer to the newest posts here. */
     @CheckReturnValue
     public Operation<E> append(E item) {
-        return new Post<>(item, EventTime.after(kernel().latest()), kernel().newest());
+        return preparation().note(new Post<>(item, EventTime.after(kernel().latest()), kernel().newest()));
     }
 
     /**
@@ -167,7 +167,7 @@ public final class OpCausalLog<E>
      */
     @CheckReturnValue
     public Operation<E> append(E item, HybridTimestamp time) {
-        return new Post<>(item, EventTime.of(time), kernel().newest());
+        return preparation().note(new Post<>(item, EventTime.of(time), kernel().newest()));
     }
 
     /**
@@ -190,7 +190,7 @@ public final class OpCausalLog<E>
      */
     @CheckReturnValue
     public Operation<E> append(E item, HybridTimestamp time, Collection<Dot> after) {
-        return new Post<>(item, EventTime.of(time), kernel().answered(after));
+        return preparation().note(new Post<>(item, EventTime.of(time), kernel().answered(after)));
     }
 
     /**
@@ -214,10 +214,11 @@ public final class OpCausalLog<E>
      */
     @CheckReturnValue
     public Operation<E> appendRecorded(E item, HybridTimestamp time, Collection<SourceId> answers) {
-        return new Post<>(
-                item,
-                EventTime.of(time),
-                DotSet.of(answers.stream().map(SourceId::dot).toArray(Dot[]::new)));
+        return preparation()
+                .note(new Post<>(
+                        item,
+                        EventTime.of(time),
+                        DotSet.of(answers.stream().map(SourceId::dot).toArray(Dot[]::new))));
     }
 
     /**
@@ -239,7 +240,7 @@ public final class OpCausalLog<E>
      */
     @CheckReturnValue
     public Operation<E> clear() {
-        return new Clear<>(seen());
+        return preparation().note(new Clear<>(seen()));
     }
 
     @Override

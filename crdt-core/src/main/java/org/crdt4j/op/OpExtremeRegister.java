@@ -67,7 +67,7 @@ public abstract sealed class OpExtremeRegister<T extends ExtremeRegister<V>, V e
      */
     @CheckReturnValue
     public Assign<V> assign(V value) {
-        return new Assign<>(value);
+        return preparation().note(new Assign<>(value));
     }
 
     @Override

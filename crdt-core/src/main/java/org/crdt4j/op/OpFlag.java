@@ -43,7 +43,7 @@ public abstract sealed class OpFlag<T extends CausalCrdt<S, ValueChange<Boolean>
      */
     @CheckReturnValue
     public FlagOperation enable() {
-        return new FlagOperation(true, dotsIn(storeOf(kernel())));
+        return preparation().note(new FlagOperation(true, dotsIn(storeOf(kernel()))));
     }
 
     /**
@@ -52,7 +52,7 @@ public abstract sealed class OpFlag<T extends CausalCrdt<S, ValueChange<Boolean>
      */
     @CheckReturnValue
     public FlagOperation disable() {
-        return new FlagOperation(false, dotsIn(storeOf(kernel())));
+        return preparation().note(new FlagOperation(false, dotsIn(storeOf(kernel()))));
     }
 
     /** Returns the store that an operation leaves. */

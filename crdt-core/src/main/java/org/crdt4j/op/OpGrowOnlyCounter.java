@@ -58,7 +58,7 @@ public final class OpGrowOnlyCounter extends OpCounter implements SerializableOb
             throw new IllegalArgumentException(
                     "this counter only grows: " + amount + "; use an OpPnCounter to decrement");
         }
-        return new OpPnCounter.Add(amount);
+        return preparation().note(new OpPnCounter.Add(amount));
     }
 
     /** Refuses a negative amount. */

@@ -62,13 +62,13 @@ public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>
      */
     @CheckReturnValue
     public Add<E> add(E element) {
-        return new Add<>(Elements.of(Objects.requireNonNull(element, "element")));
+        return preparation().note(new Add<>(Elements.of(Objects.requireNonNull(element, "element"))));
     }
 
     /** Prepares to add several elements in one operation. */
     @CheckReturnValue
     public Add<E> addAll(Collection<? extends E> elements) {
-        return new Add<>(Elements.copyOf(elements));
+        return preparation().note(new Add<>(Elements.copyOf(elements)));
     }
 
     @Override

@@ -126,7 +126,7 @@ public final class OpLastWriterWinsRegister<V>
     }
 
     private Operation<V> assign(V value, EventTime time) {
-        return new Assign<>(value, Standing.of(time, storeOf(kernel())));
+        return preparation().note(new Assign<>(value, Standing.of(time, storeOf(kernel()))));
     }
 
     /**
@@ -136,7 +136,7 @@ public final class OpLastWriterWinsRegister<V>
      */
     @CheckReturnValue
     public Operation<V> clear() {
-        return new Clear<>(dotsIn(storeOf(kernel())));
+        return preparation().note(new Clear<>(dotsIn(storeOf(kernel()))));
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class OpMultiValueRegister<V>
     /** Prepares to assign a value that replaces all values seen here. */
     @CheckReturnValue
     public Operation<V> assign(V value) {
-        return new Assign<>(value, dotsIn(storeOf(kernel())));
+        return preparation().note(new Assign<>(value, dotsIn(storeOf(kernel()))));
     }
 
     /**
@@ -97,7 +97,7 @@ public final class OpMultiValueRegister<V>
      */
     @CheckReturnValue
     public Operation<V> clear() {
-        return new Clear<>(dotsIn(storeOf(kernel())));
+        return preparation().note(new Clear<>(dotsIn(storeOf(kernel()))));
     }
 
     @Override

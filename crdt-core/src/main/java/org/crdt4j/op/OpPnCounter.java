@@ -55,7 +55,7 @@ public final class OpPnCounter extends OpCounter implements SerializableObject {
     @Override
     @CheckReturnValue
     public Add increment(long amount) {
-        return new Add(amount);
+        return preparation().note(new Add(amount));
     }
 
     /** Prepares to subtract 1. */
@@ -72,7 +72,7 @@ public final class OpPnCounter extends OpCounter implements SerializableObject {
      */
     @CheckReturnValue
     public Add decrement(long amount) {
-        return new Add(Math.negateExact(amount));
+        return preparation().note(new Add(Math.negateExact(amount)));
     }
 
     /** Accepts every amount, since the value cannot overflow. */

@@ -88,7 +88,7 @@ public final class OpRemoveWinsSet<E>
      */
     @CheckReturnValue
     public Operation<E> add(E element) {
-        return new Add<>(element, dotsOf(kernel(), element));
+        return preparation().note(new Add<>(element, dotsOf(kernel(), element)));
     }
 
     /**
@@ -96,7 +96,7 @@ public final class OpRemoveWinsSet<E>
      */
     @CheckReturnValue
     public Operation<E> remove(E element) {
-        return new Remove<>(element, dotsOf(kernel(), element));
+        return preparation().note(new Remove<>(element, dotsOf(kernel(), element)));
     }
 
     /**
@@ -106,7 +106,7 @@ public final class OpRemoveWinsSet<E>
      */
     @CheckReturnValue
     public Operation<E> clear() {
-        return new Clear<>(seen());
+        return preparation().note(new Clear<>(seen()));
     }
 
     /**
@@ -119,7 +119,7 @@ public final class OpRemoveWinsSet<E>
      */
     @CheckReturnValue
     public Operation<E> forgetRemoves(VersionVector stable) {
-        return new Forget<>(kernel().forgettable(stable));
+        return preparation().note(new Forget<>(kernel().forgettable(stable)));
     }
 
     @Override

@@ -85,7 +85,7 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      */
     @CheckReturnValue
     public SequenceOperation add(int index, E element) {
-        return SequenceOperation.insert(kernel(), index, List.of(element));
+        return preparation().note(SequenceOperation.insert(kernel(), index, List.of(element)));
     }
 
     /**
@@ -96,7 +96,7 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      */
     @CheckReturnValue
     public SequenceOperation addAll(int index, Collection<? extends E> elements) {
-        return SequenceOperation.insert(kernel(), index, List.copyOf(elements));
+        return preparation().note(SequenceOperation.insert(kernel(), index, List.copyOf(elements)));
     }
 
     /**
@@ -118,7 +118,7 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      */
     @CheckReturnValue
     public SequenceOperation removeRange(int start, int end) {
-        return SequenceOperation.remove(kernel(), start, end);
+        return preparation().note(SequenceOperation.remove(kernel(), start, end));
     }
 
     @JsonCreator

@@ -73,7 +73,7 @@ public final class OpText extends SequenceOperations<Text, TextChange> implement
      */
     @CheckReturnValue
     public SequenceOperation insert(int index, CharSequence text) {
-        return SequenceOperation.insert(kernel(), index, text);
+        return preparation().note(SequenceOperation.insert(kernel(), index, text));
     }
 
     /**
@@ -96,7 +96,7 @@ public final class OpText extends SequenceOperations<Text, TextChange> implement
      */
     @CheckReturnValue
     public SequenceOperation delete(int start, int end) {
-        return SequenceOperation.remove(kernel(), start, end);
+        return preparation().note(SequenceOperation.remove(kernel(), start, end));
     }
 
     @JsonCreator

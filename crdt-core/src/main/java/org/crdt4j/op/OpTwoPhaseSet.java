@@ -75,19 +75,19 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
      */
     @CheckReturnValue
     public Operation<E> add(E element) {
-        return new Add<>(Elements.of(Objects.requireNonNull(element, "element")));
+        return preparation().note(new Add<>(Elements.of(Objects.requireNonNull(element, "element"))));
     }
 
     /** Prepares to add several elements in one operation. It has no effect on those that were removed. */
     @CheckReturnValue
     public Operation<E> addAll(Collection<? extends E> elements) {
-        return new Add<>(Elements.copyOf(elements));
+        return preparation().note(new Add<>(Elements.copyOf(elements)));
     }
 
     /** Prepares to remove an element permanently, whether it is present or not. */
     @CheckReturnValue
     public Operation<E> remove(E element) {
-        return new Remove<>(Elements.of(Objects.requireNonNull(element, "element")));
+        return preparation().note(new Remove<>(Elements.of(Objects.requireNonNull(element, "element"))));
     }
 
     /**
@@ -97,7 +97,7 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
      */
     @CheckReturnValue
     public Operation<E> clear() {
-        return new Remove<>(kernel().state().present());
+        return preparation().note(new Remove<>(kernel().state().present()));
     }
 
     @Override

@@ -27,7 +27,7 @@ public abstract sealed class SequenceOperations<T extends Crdt<Causal<SequenceSt
     /** Prepares to remove everything that this replica has seen. Concurrent insertions stay, at the beginning. */
     @CheckReturnValue
     public final SequenceOperation clear() {
-        return new SequenceOperation.Clear(seen());
+        return preparation().note(new SequenceOperation.Clear(seen()));
     }
 
     /** Returns whether an element has lost its place to a compaction since the last call. */

@@ -16,6 +16,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.Preparation;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -102,7 +103,7 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
             HybridClock clock,
             CausalDelivery.Limits limits,
             Optional<EventWindow> window) {
-        this.unseeing = type.create();
+        this.unseeing = Preparation.own(type.create());
         this.clock = Objects.requireNonNull(clock, "clock");
         this.window = window.orElse(null);
         T object = type.create();
@@ -159,7 +160,7 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
         if (event.offset() < position(source)) {
             return false;
         }
-        O operation = Objects.requireNonNull(prepare.apply(unseeing), "operation");
+        O operation = Objects.requireNonNull(Preparation.run(unseeing, prepare), "operation");
         boolean isNewSource = !sources.containsKey(source);
         if (isNewSource) {
             register(source, 0);

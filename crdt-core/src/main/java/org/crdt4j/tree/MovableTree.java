@@ -20,6 +20,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.Preparation;
 import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Tagged;
@@ -99,6 +100,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     private static final Duration KEPT = Duration.ofDays(35);
 
     private final MoveLog<N, V> log = new MoveLog<>();
+    private final Preparation preparation = new Preparation();
     private @Nullable Consumer<? super TreeChange<N, V>> observer;
     private boolean isCombining;
 
@@ -165,7 +167,8 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> addTop(N id) {
-        return placing(newId(id), forest().root(), Optional.empty()).last();
+        return preparation()
+                .note(placing(newId(id), forest().root(), Optional.empty()).last());
     }
 
     /**
@@ -176,7 +179,8 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> addTop(N id, V name) {
-        return placing(newId(id), forest().root(), Optional.of(name)).last();
+        return preparation()
+                .note(placing(newId(id), forest().root(), Optional.of(name)).last());
     }
 
     /**
@@ -188,7 +192,8 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> addTop(N id, int index, V name) {
-        return placing(newId(id), forest().root(), Optional.of(name)).at(index);
+        return preparation()
+                .note(placing(newId(id), forest().root(), Optional.of(name)).at(index));
     }
 
     /**
@@ -200,7 +205,8 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> add(N id, N parent) {
-        return placing(newId(id), get(parent), Optional.empty()).last();
+        return preparation()
+                .note(placing(newId(id), get(parent), Optional.empty()).last());
     }
 
     /**
@@ -212,7 +218,8 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> add(N id, N parent, V name) {
-        return placing(newId(id), get(parent), Optional.of(name)).last();
+        return preparation()
+                .note(placing(newId(id), get(parent), Optional.of(name)).last());
     }
 
     /**
@@ -225,7 +232,8 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> add(N id, N parent, int index, V name) {
-        return placing(newId(id), get(parent), Optional.of(name)).at(index);
+        return preparation()
+                .note(placing(newId(id), get(parent), Optional.of(name)).at(index));
     }
 
     /**
@@ -236,7 +244,8 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> addBefore(N id, N sibling, V name) {
-        return placing(newId(id), parentOf(sibling), Optional.of(name)).before(get(sibling));
+        return preparation()
+                .note(placing(newId(id), parentOf(sibling), Optional.of(name)).before(get(sibling)));
     }
 
     /**
@@ -247,7 +256,8 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> addAfter(N id, N sibling, V name) {
-        return placing(newId(id), parentOf(sibling), Optional.of(name)).after(get(sibling));
+        return preparation()
+                .note(placing(newId(id), parentOf(sibling), Optional.of(name)).after(get(sibling)));
     }
 
     private Placement<N, V> placing(N id, Branch<N, V> parent, Optional<V> name) {
@@ -277,7 +287,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> moveToTop(N id) {
-        return moving(known(id), forest().root()).last();
+        return preparation().note(moving(known(id), forest().root()).last());
     }
 
     /**
@@ -289,7 +299,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> moveToTop(N id, int index) {
-        return moving(known(id), forest().root()).at(index);
+        return preparation().note(moving(known(id), forest().root()).at(index));
     }
 
     /**
@@ -302,7 +312,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> move(N id, N parent) {
-        return moving(known(id), get(parent)).last();
+        return preparation().note(moving(known(id), get(parent)).last());
     }
 
     /**
@@ -316,7 +326,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> move(N id, N parent, int index) {
-        return moving(known(id), get(parent)).at(index);
+        return preparation().note(moving(known(id), get(parent)).at(index));
     }
 
     /**
@@ -327,7 +337,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> moveBefore(N id, N sibling) {
-        return moving(known(id), parentOf(sibling)).before(get(sibling));
+        return preparation().note(moving(known(id), parentOf(sibling)).before(get(sibling)));
     }
 
     /**
@@ -338,7 +348,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> moveAfter(N id, N sibling) {
-        return moving(known(id), parentOf(sibling)).after(get(sibling));
+        return preparation().note(moving(known(id), parentOf(sibling)).after(get(sibling)));
     }
 
     /**
@@ -358,14 +368,16 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
         Node<N, V> node = known(id);
         if (forest().isVisible(node)) {
             /* Every replica skips a move below the node itself. A move to its present place would cancel concurrent moves. */
-            return new Move<>(node.id, Optional.of(node.id), Optional.empty());
+            return preparation().note(new Move<>(node.id, Optional.of(node.id), Optional.empty()));
         }
         FormerPlace<N> former = Objects.requireNonNull(node.order).former;
         N parent = former == null ? null : former.parent();
         if (former == null || (parent != null && !contains(parent))) {
             return moveToTop(id);
         }
-        return moving(node, parent == null ? forest().root() : get(parent)).backAt(former.position());
+        return preparation()
+                .note(moving(node, parent == null ? forest().root() : get(parent))
+                        .backAt(former.position()));
     }
 
     private Placement<N, V> moving(Node<N, V> node, Branch<N, V> target) {
@@ -389,7 +401,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> rename(N id, V name) {
-        return new Rename<>(get(id).id, name);
+        return preparation().note(new Rename<>(get(id).id, name));
     }
 
     /**
@@ -399,7 +411,13 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @CheckReturnValue
     public TreeOperation<N, V> remove(N id) {
-        return new Remove<>(get(id).id);
+        return preparation().note(new Remove<>(get(id).id));
+    }
+
+    @InternalApi
+    @Override
+    public Preparation preparation() {
+        return preparation;
     }
 
     /** Accepts every operation: all replicas skip the same operations that cannot be done. */

@@ -61,11 +61,11 @@ final class TreeBytesTest {
         var alice = replica(ALICE);
         assertGolden("00 81 61", tree.addTop("a"));
         assertGolden("02 81 61 84 6e616d65", tree.addTop("a", "name"));
-        alice.update(it -> it.addTop(7));
-        assertGolden("01 81 61 05 0e", alice.object().add("a", 7));
-        assertGolden("03 81 61 05 0e 02", alice.object().add("a", 7, true));
-        assertGolden("04 05 0e 84 6e616d65", alice.object().rename(7, "name"));
-        assertGolden("05 05 0e", alice.object().remove(7));
+        tree.effect(alice.update(it -> it.addTop(7)));
+        assertGolden("01 81 61 05 0e", tree.add("a", 7));
+        assertGolden("03 81 61 05 0e 02", tree.add("a", 7, true));
+        assertGolden("04 05 0e 84 6e616d65", tree.rename(7, "name"));
+        assertGolden("05 05 0e", tree.remove(7));
     }
 
     private static void assertGolden(String hex, TreeOperation<Object, Object> operation) {

@@ -152,8 +152,8 @@ final class OpAddWinsSetTest {
         }
         added("last");
         assertEquals(CausalContext.of(a.delivered()), a.object().state().context());
-        Operation<String> clear = a.object().clear();
-        assertEquals(new OpAddWinsSet.Clear<String>(CausalContext.of(a.delivered())), clear);
+        Operation<String> expected = new OpAddWinsSet.Clear<>(CausalContext.of(a.delivered()));
+        assertEquals(expected, a.update(OpAddWinsSet::clear).operation());
     }
 
     @Test

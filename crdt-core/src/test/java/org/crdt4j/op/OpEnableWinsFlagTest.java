@@ -36,8 +36,9 @@ final class OpEnableWinsFlagTest {
 
     @Test
     void disableOfWhatIsOff_namesNothing_andHasNoEffect() {
-        assertEquals(new FlagOperation(false, DotSet.empty()), replicas.a().disable());
-        replicas.atA(OpEnableWinsFlag::disable);
+        assertEquals(
+                new FlagOperation(false, DotSet.empty()),
+                replicas.atA(OpEnableWinsFlag::disable).operation());
         replicas.atB(OpEnableWinsFlag::enable);
         replicas.exchange();
         replicas.assertBoth(true);

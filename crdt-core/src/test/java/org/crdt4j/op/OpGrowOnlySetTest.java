@@ -33,8 +33,9 @@ final class OpGrowOnlySetTest {
     @Test
     @SuppressWarnings("CheckReturnValue") // the operations are only prepared
     void preparing_changesNothing_andAddingAgainIsNotReported() {
-        replicas.a().add("x");
-        replicas.assertBoth(Set.of());
+        OpGrowOnlySet<String> alone = new OpGrowOnlySet<>();
+        alone.add("x");
+        assertEquals(Set.of(), alone.elements());
         List<SetChange<String>> changes = new ArrayList<>();
         replicas.b().observe(changes::add);
         replicas.atA(set -> set.add("x"));

@@ -199,8 +199,11 @@ final class OutlineTest {
     @Test
     void withoutPositions_restoringGoesToTheEnd_orToTheTopIfTheParentIsRemoved() {
         edit(ann, tree -> tree.remove("a"));
-        assertInstanceOf(TreeOperation.Move.class, outline(ann).read(tree -> tree.restore("a")));
-        edit(ann, tree -> tree.restore("a"));
+        edit(ann, tree -> {
+            var restoring = tree.restore("a");
+            assertInstanceOf(TreeOperation.Move.class, restoring);
+            return restoring;
+        });
         assertEquals("b c a", lines(ann));
         edit(ann, tree -> tree.remove("b"));
         edit(ann, tree -> tree.remove("plan"));

@@ -19,6 +19,8 @@ import org.crdt4j.replica.Handle;
 
 /** The application at one replica. It calls random methods, and passes functions that record their calls and may call further methods. */
 final class Caller {
+    static final String OUTSIDE_OF_UPDATE = "outside of update: ";
+
     private static final int MAX_DEPTH = 4;
 
     final Arguments arguments;
@@ -41,6 +43,10 @@ final class Caller {
 
     /** Calls one of the methods that pass a test. If that returns a part of the object, a method of that part is called too. */
     Object callAny(Object target, Predicate<Method> test) {
+        return callAny(target, test, false);
+    }
+
+    private Object callAny(Object target, Predicate<Method> test, boolean isForUpdate) {
         if (dice.isVaried()
                 && target instanceof Document document
                 && dice.emptyRecord() instanceof Job
@@ -60,6 +66,9 @@ final class Caller {
         Method method = choices.get(dice.favourite(choices.size()));
         Object[] values = arguments.of(method, target);
         calls.add(method.getName() + Shown.of(values));
+        if (target instanceof OpCrdt && Methods.makesOperation(method) && !isForUpdate) {
+            return callOutsideOfUpdate(method, target, values);
+        }
         targets.add(target);
         try {
             Object result = Methods.invoke(method, target, values);
@@ -72,6 +81,14 @@ final class Caller {
         } finally {
             targets.remove(targets.size() - 1);
         }
+    }
+
+    /* Such a call has no effect on any version, but its refusal is a difference, which ends the history. So it is rare. */
+    private Object callOutsideOfUpdate(Method mutator, Object target, Object[] values) {
+        if (dice.oneIn(20)) {
+            callbacks.add(OUTSIDE_OF_UPDATE + Shown.resultOf(() -> Methods.invoke(mutator, target, values) != null));
+        }
+        return "nothing";
     }
 
     private Object callInside(Object part) {
@@ -120,7 +137,7 @@ final class Caller {
             calls.add("return " + Shown.of(edited));
             return edited;
         } else if (given instanceof OpCrdt && receiver.getName().matches("update|accept")) {
-            return callAny(given, Methods::makesOperation);
+            return callAny(given, Methods::makesOperation, true);
         } else if (given instanceof Crdt || given instanceof OpCrdt || given instanceof Handle) {
             String result = Shown.of(callInside(given));
             callbacks.add("got " + result);

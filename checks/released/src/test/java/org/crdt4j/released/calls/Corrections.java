@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 public final class Corrections {
     private static final Map<String, Predicate<Difference>> CASES = Map.ofEntries(
             Map.entry("isEmpty after the last removal", Corrections::emptiedObjectIsEmpty),
+            Map.entry("an operation outside of update", Corrections::operationOutsideOfUpdateIsRefused),
             Map.entry("an operation with a future time", TimeCorrections::operationFromTheFutureIsRefused),
             Map.entry("the stored time of a write", TimeCorrections::storedTimeHasMicroseconds),
             Map.entry("two writes in one millisecond", TimeCorrections::putWinsByItsMicroseconds),
@@ -49,6 +50,12 @@ public final class Corrections {
                 && turned > 0
                 && turned <= count("isEmpty[]", call)
                 && (hasNoContent || call.matches("(?s).*(remove|clear|reset|delete).*; isEmpty\\[]; .*"));
+    }
+
+    private static boolean operationOutsideOfUpdateIsRefused(Difference it) {
+        String refused = Caller.OUTSIDE_OF_UPDATE + "throws " + IllegalStateException.class.getName();
+        return it.aspect().equals(AnyCalls.CALLBACKS)
+                && it.is().equals(it.was().replace(Caller.OUTSIDE_OF_UPDATE + true, refused));
     }
 
     private static boolean expiryMakesFewerEvents(Difference it) {

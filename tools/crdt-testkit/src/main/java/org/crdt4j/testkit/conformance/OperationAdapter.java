@@ -112,11 +112,13 @@ public final class OperationAdapter<T extends OpCrdt<O, ?, ?>, O> implements Typ
                 throw new MalformedCaseException(
                         "no operation " + operation.name() + ", only " + String.join(", ", prepares.keySet()));
             }
-            Optional<? extends O> prepared = prepare.apply(replica.object(), operation);
-            if (prepared.isEmpty()) {
+            Tagged<O> tagged;
+            try {
+                tagged = replica.update(
+                        object -> prepare.apply(object, operation).orElseThrow(NoOperation::new));
+            } catch (NoOperation none) {
                 return List.of();
             }
-            Tagged<O> tagged = replica.update(object -> prepared.get());
             known.put(tagged.dot(), tagged);
             return List.of(tagged);
         }
@@ -150,5 +152,10 @@ public final class OperationAdapter<T extends OpCrdt<O, ?, ?>, O> implements Typ
         public void checkInvariants() {
             replica.checkInvariants();
         }
+    }
+
+    /** Ends an update whose function has nothing to do. */
+    private static final class NoOperation extends RuntimeException {
+        private static final long serialVersionUID = 1;
     }
 }
