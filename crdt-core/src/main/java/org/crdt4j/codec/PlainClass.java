@@ -18,11 +18,23 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.platform.VirtualMachine;
 import org.jspecify.annotations.Nullable;
 
-/** A plain class, stored field by field with Kryo; {@code firstNames} are the fields in that order, as they were first named. */
-record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firstNames) implements KnownClass {
+/**
+ * A plain class, stored field by field with Kryo. {@code firstNames} are the fields in that order, as they were first named. An object of
+ * Kotlin is read as its {@code onlyInstance}.
+ */
+record PlainClass(
+        int id,
+        Class<?> type,
+        PlainObjects objects,
+        List<String> firstNames,
+        @Nullable Object onlyInstance) implements KnownClass {
 
     /* The objects that were decoded or accepted. A state that holds one stays writable, whatever its transient fields get later. */
     private static final InstanceNotes<Boolean> COMPLETE = new InstanceNotes<>();
+
+    PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firstNames) {
+        this(id, type, objects, firstNames, RecordType.onlyInstanceOf(type));
+    }
 
     static PlainClass of(Class<?> type, int id, @Nullable ClassHistory history) {
         if (VirtualMachine.isAndroid()) {
@@ -145,6 +157,9 @@ record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firs
         int start = bytes.position();
         Object object = objects.read(bytes.bytes(), start, start + length, in::readOwnPartWithin);
         bytes.seek(start + length);
+        if (onlyInstance != null) {
+            return onlyInstance;
+        }
         if (objects.mayWriteMoreThanItsFields()) {
             COMPLETE.keep(object, true);
         }

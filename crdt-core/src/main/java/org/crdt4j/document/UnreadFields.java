@@ -3,7 +3,9 @@ package org.crdt4j.document;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.error.IncompatibleTypeException;
 
 /** Finds the content that a class does not read because it was changed without a declaration, and logs it once for each component. */
 final class UnreadFields {
@@ -31,6 +33,20 @@ final class UnreadFields {
         return "is absent in a document whose field '" + PrintableText.escape(field.name())
                 + "' belongs to no component. If it was renamed, declare that in a ClassHistory after inDocuments()."
                 + " If a newer version has added that field, ignore this";
+    }
+
+    /** Refuses an optional set, which is one register, if that register is absent beside the elements of a set that merges. */
+    static void refuseHiddenSet(Component component, List<Document> documents) {
+        if (!component.isOptional() || component.field().form().type() != Set.class) {
+            return;
+        }
+        for (Document document : documents) {
+            if (component.storedNames().stream().anyMatch(name -> document.hasContent(new Field(name, Kind.SET)))) {
+                throw new IncompatibleTypeException(component
+                        + " is nullable or an Optional, and cannot show the elements that were stored while it was a plain Set:"
+                        + " declare it as a plain Set again, and use the empty set in the place of null");
+            }
+        }
     }
 
     /** Like {@link #inRecord}, for an entry of a map. */

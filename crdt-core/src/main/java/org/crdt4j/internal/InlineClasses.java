@@ -102,7 +102,9 @@ public record InlineClasses(Type stored, UnaryOperator<Object> unwrap, UnaryOper
             return orUnchanged(DurationBits.typeOf(GenericType.classOf(unboxed)), null);
         }
         if (type.getName().matches("kotlin\\.U(Byte|Short|Int|Long)")) {
-            return orUnchanged(new GenericType(unboxed, List.of(UnsignedBits.class)), null);
+            /* Reflection would widen the bits of a smaller unsigned number with their sign. */
+            Type bits = new GenericType(unboxed, List.of(UnsignedBits.class));
+            return new InlineClasses(bits, value -> value, value -> UnsignedBits.resized(value, bits));
         }
         InlineClasses content = orUnchanged(
                 unboxed, in(unboxed, KotlinMetadata.valueClassWrappedBy(type).orElse(null)));

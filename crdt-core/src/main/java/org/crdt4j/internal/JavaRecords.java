@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.crdt4j.internal.RecordPart.Nullness;
 import org.jspecify.annotations.Nullable;
 
@@ -32,18 +34,27 @@ final class JavaRecords {
             }
         }
         Object[] components = (Object[]) ask(type, "getRecordComponents");
+        Set<String> withDefaults = namesWithDefaults(type);
         List<RecordPart> parts = new ArrayList<>();
         if (components != null) {
             for (Object component : components) {
-                parts.add(declared((AnnotatedElement) component, fields));
+                parts.add(declared((AnnotatedElement) component, fields, withDefaults));
             }
         } else {
             Shrinking.checkRules(type);
             for (String name : namesOfRewritten(type, fields)) {
-                parts.add(rewritten(type, Objects.requireNonNull(fields.get(name))));
+                parts.add(rewritten(type, Objects.requireNonNull(fields.get(name)), withDefaults.contains(name)));
             }
         }
-        return new RecordType(type, parts, null);
+        return new RecordType(type, parts, DataClasses.constructorWithDefaults(type, parts));
+    }
+
+    /* Finds the defaults of a Kotlin class with JvmRecord. A record stores null as an absent field, so a nullable property has none. */
+    private static Set<String> namesWithDefaults(Class<?> type) {
+        return KotlinMetadata.of(type).map(KotlinMetadata::parameters).orElse(List.of()).stream()
+                .filter(parameter -> parameter.hasDefault() && parameter.nullness() == Nullness.NOT_NULL)
+                .map(KotlinMetadata.Parameter::name)
+                .collect(Collectors.toSet());
     }
 
     /* Calls a method of the platform's reflection on records, which Android lacks before API 33; there the result is null. */
@@ -57,7 +68,8 @@ final class JavaRecords {
         }
     }
 
-    private static RecordPart declared(AnnotatedElement component, Map<String, Field> fields) {
+    private static RecordPart declared(
+            AnnotatedElement component, Map<String, Field> fields, Set<String> withDefaults) {
         String name = (String) Objects.requireNonNull(ask(component, "getName"));
         if (!(ask(component, "getAccessor") instanceof Method accessor)) {
             Class<?> type = (Class<?>) Objects.requireNonNull(ask(component, "getDeclaringRecord"));
@@ -70,11 +82,11 @@ final class JavaRecords {
                 (Type) Objects.requireNonNull(ask(component, "getGenericType")),
                 field == null ? List.of(component) : List.of(component, field),
                 Nullness.UNSPECIFIED,
-                false,
+                withDefaults.contains(name),
                 null);
     }
 
-    private static RecordPart rewritten(Class<?> type, Field field) {
+    private static RecordPart rewritten(Class<?> type, Field field, boolean hasDefault) {
         try {
             Method accessor = type.getDeclaredMethod(field.getName());
             if (accessor.getReturnType() != field.getType()) {
@@ -86,7 +98,7 @@ final class JavaRecords {
                     Shrinking.typeOf(field),
                     List.of(field),
                     Nullness.UNSPECIFIED,
-                    false,
+                    hasDefault,
                     null);
         } catch (NoSuchMethodException removed) {
             throw Shrinking.refusal(type, "the accessor of " + field.getName() + " is missing");

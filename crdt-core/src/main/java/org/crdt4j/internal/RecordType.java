@@ -105,6 +105,18 @@ public final class RecordType {
                 || (!type.getName().startsWith("java.") && METADATA.get(type).isPresent());
     }
 
+    /** Returns the only instance of a class that Kotlin declares with {@code object}, and null for any other class. */
+    public static @Nullable Object onlyInstanceOf(Class<?> type) {
+        if (describes(type) || !describesWithObjects(type)) {
+            return null;
+        }
+        try {
+            return of(type).construct(new Object[0]);
+        } catch (InvocationTargetException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
     /**
      * Describes a class. That may also be an object of Kotlin.
      *

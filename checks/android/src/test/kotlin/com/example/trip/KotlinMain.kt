@@ -44,7 +44,7 @@ object KotlinMain {
         app.open("kotlin").use { open ->
             val space = open.space().await()
             val items = space.movableList<Item>("items")
-            println(items.snapshots().first { it.isNotEmpty() })
+            println(items.snapshots { throw it }.first { it.isNotEmpty() })
             space.editAndSync {
                 items.add(Item("bread"))
                 document("address").write(Address(city = "York"))

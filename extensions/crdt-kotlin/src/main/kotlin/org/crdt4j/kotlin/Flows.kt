@@ -31,59 +31,49 @@ import org.crdt4j.spaces.sync.SyncStatus
  * Returns a flow of immutable snapshots of this object: the present one, and a new one whenever the value changes.
  *
  * Like all flows of this package, it subscribes and reads on [Dispatchers.IO], and unsubscribes when its collector is cancelled. It completes
- * when its spaces or its replica are closed. A slow collector gets the latest value, and never delays a writer. A value that cannot be
- * read is logged and left out, and the flow goes on with the next change.
+ * when its spaces or its replica are closed. A slow collector gets the latest value, and never delays a writer.
  *
  * A space stays in memory while a flow of one of its objects is collected. A flow that starts after the spaces were closed completes
  * too.
+ *
+ * @param onUnreadable gets the reason why a value cannot be read, in the place of that value. The flow goes on with the next change,
+ *   unless this function throws
  */
-public fun <V : Any> Handle<V, *>.snapshots(): Flow<V> = snapshots(loggingOfRead("'${name()}'"))
-
-/** Like the other `snapshots`, but passes the reason why a value cannot be read to a function, which may end the flow by throwing. */
 public fun <V : Any> Handle<V, *>.snapshots(onUnreadable: (Exception) -> Unit): Flow<V> =
     reading(::onClose, { changed -> onChange { changed() } }, onUnreadable) { current() }.distinctUntilChanged(::haveSameContent)
 
 /**
  * Returns a flow of the document as a data class or a record, with null while it does not [exist][ReplicatedDocument.exists]. The flow
  * fails with an [IllegalArgumentException] if the class cannot be used as a document, since no later change can help then.
+ *
+ * @param onUnreadable gets the reason why a value cannot be read, as when two valid changes merge to values that an `init` block refuses.
+ *   The flow goes on with the next change, unless this function throws
  */
-public fun <T : Any> ReplicatedDocument.watch(type: KClass<T>): Flow<T?> = watch(type, loggingOfRead("'${name()}'"))
-
-/** Like the other `watch`, but passes the reason why a value cannot be read to a function, which may end the flow by throwing. */
 public fun <T : Any> ReplicatedDocument.watch(type: KClass<T>, onUnreadable: (Exception) -> Unit): Flow<T?> =
     reading(::onClose, { changed -> onChange { changed() } }, { if (it is IllegalArgumentException) throw it else onUnreadable(it) }) {
         find(type)
     }.distinctUntilChanged(::haveSameContent)
 
-/** Returns a flow of the document as a [T], with null while it does not [exist][ReplicatedDocument.exists]. */
-public inline fun <reified T : Any> ReplicatedDocument.watch(): Flow<T?> = watch(T::class)
-
-/** Returns a flow of the document as a [T], and passes the reason why a value cannot be read to a function. */
+/** Returns a flow of the document as a [T]; see the function that takes a class. */
 public inline fun <reified T : Any> ReplicatedDocument.watch(noinline onUnreadable: (Exception) -> Unit): Flow<T?> =
     watch(T::class, onUnreadable)
 
 /**
  * Returns a flow of the results of a query on several objects: the present result, and another after changes of the objects with a prefix.
  * Successive results may be equal. The query sees all objects in one state, so never a part of a transaction. Writers wait while it runs.
- * What it throws is logged, and it runs again after the next change.
  *
  * Only a change of stored data runs the query. So it goes on showing a sender of `LatestValues` that has become silent, even after an
  * `upkeep()`, until its value is dropped. To hear of the silence, use `onChange` of that class.
  *
  * @param prefix the start of the names of all objects that the query reads
+ * @param onUnreadable gets what the query throws. The query runs again after the next change, unless this function throws
  * @param query only reads, and only this space. If it returns a live view, the flow emits a snapshot of it; for a part of the result, call `snapshot()`
  */
-public fun <T> Space.watch(prefix: String = "", query: Space.() -> T): Flow<T> = watch(prefix, loggingOfRead(toString()), query)
-
-/** Like the other `watch`, but passes what the query throws to a function, which may end the flow by throwing. */
-public fun <T> Space.watch(prefix: String, onUnreadable: (Exception) -> Unit, query: Space.() -> T): Flow<T> =
+public fun <T> Space.watch(prefix: String = "", onUnreadable: (Exception) -> Unit, query: Space.() -> T): Flow<T> =
     reading(::onClose, { changed -> onChange(prefix) { changed() } }, onUnreadable) { readTogether { listOf(snapshotOf(query())) }.single() }
 
 /** Returns a flow of the results of a query on several objects of a replica, like the function for a space. */
-public fun <T> Replica.watch(prefix: String = "", query: Replica.() -> T): Flow<T> = watch(prefix, loggingOfRead("a replica"), query)
-
-/** Like the other `watch`, but passes what the query throws to a function, which may end the flow by throwing. */
-public fun <T> Replica.watch(prefix: String, onUnreadable: (Exception) -> Unit, query: Replica.() -> T): Flow<T> =
+public fun <T> Replica.watch(prefix: String = "", onUnreadable: (Exception) -> Unit, query: Replica.() -> T): Flow<T> =
     reading(::onClose, { changed -> onChange(prefix) { changed() } }, onUnreadable) { readTogether { listOf(snapshotOf(query())) }.single() }
 
 /** Returns a flow of how this space of a client stands to the server. It may skip short-lived statuses. */
@@ -103,7 +93,7 @@ public fun Spaces.watchMySpaces(): Flow<Set<String>> = latest<Set<String>>(::onC
 
 /** Returns a flow of the work that was set aside in any space of this client, oldest first. Successive lists may have the same work. */
 public fun Spaces.watchSetAside(): Flow<List<SetAsideWork>> =
-    reading(::onClose, { changed -> sync().onReport { changed() } }, loggingOfRead("the work that was set aside")) {
+    reading(::onClose, { changed -> sync().onReport { changed() } }, logging("the work that was set aside cannot be read")) {
         if (sync().report().setAside() == 0) emptyList() else sync().setAside()
     }.distinctUntilChanged { one, other -> one.isEmpty() && other.isEmpty() }
 
@@ -121,8 +111,6 @@ public fun Space.watchPresence(state: StateFlow<Map<String, String>>? = null): F
             setting.cancel()
         }
     }.flowOn(Dispatchers.IO).conflate()
-
-private fun loggingOfRead(source: String) = logging("a flow of $source leaves out a value that cannot be read")
 
 /* The equals of an application may compare only an id. */
 private fun haveSameContent(one: Any?, other: Any?): Boolean = ValueChange.between(listOf(one), listOf(other)) == null

@@ -12,7 +12,6 @@ import org.crdt4j.document.MergeByKey
 import org.crdt4j.document.Policy
 import org.crdt4j.testing.CapturedLog
 import org.junit.jupiter.api.Assertions.assertEquals
-import org.junit.jupiter.api.Assertions.assertNull
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.assertThrows
@@ -95,16 +94,5 @@ class AdviceTest {
 
             assertTrue(remedy in message, message)
         }
-    }
-
-    @Test
-    fun aSetThatBecomesNullableIsHiddenAndKept() {
-        data class First(val name: String, val tags: Set<String>)
-        data class Second(val name: String, val tags: Set<String>?)
-        document.write(First("a", setOf("red")))
-        document.update<Second> { it.copy(name = "b") }
-
-        assertNull(document.read<Second>().tags)
-        assertEquals(First("b", setOf("red")), document.read<First>())
     }
 }

@@ -38,7 +38,7 @@ class CoroutinesTest {
     @Test
     fun snapshotsDoNotChange() = patiently {
         val tags = replica().set<String>("tags")
-        val snapshots = tags.snapshots().produceIn(this)
+        val snapshots = tags.snapshots { throw it }.produceIn(this)
         val first = snapshots.receive()
         tags.add("new")
 
@@ -50,7 +50,7 @@ class CoroutinesTest {
     @Test
     fun aLiveViewIsEmittedAsASnapshot() = patiently {
         val replica = replica()
-        val lists = replica.watch("items") { list<String>("items").elements() }.distinctUntilChanged().produceIn(this)
+        val lists = replica.watch("items", { throw it }) { list<String>("items").elements() }.distinctUntilChanged().produceIn(this)
         val first = lists.receive()
         replica.list<String>("items").add("milk")
 
@@ -62,15 +62,15 @@ class CoroutinesTest {
     @Test
     fun aQuerySeesNoPartOfATransaction() = patiently {
         val replica = replica()
-        assertEquals(0L, replica.watch { sumDuringATransfer(this, replica::update) }.first())
+        assertEquals(0L, replica.watch("", { throw it }) { sumDuringATransfer(this, replica::update) }.first())
         Spaces.builder("app").store(MemoryStore()).open().use { spaces ->
             val space = spaces.load("bank")
-            assertEquals(0L, space.watch { sumDuringATransfer(this, space::update) }.first())
-            assertNull(space.watch { register<String>("note").value().orElse(null) }.first())
-            space.watch { counter("to").value() }.first { it > 0 }
-            assertEquals(listOf("to"), space.watch { names("t", "", 10) }.first())
+            assertEquals(0L, space.watch("", { throw it }) { sumDuringATransfer(this, space::update) }.first())
+            assertNull(space.watch("", { throw it }) { register<String>("note").value().orElse(null) }.first())
+            space.watch("", { throw it }) { counter("to").value() }.first { it > 0 }
+            assertEquals(listOf("to"), space.watch("", { throw it }) { names("t", "", 10) }.first())
         }
-        replica.watch { names("t").toList() }.first { it == listOf("to") }
+        replica.watch("", { throw it }) { names("t").toList() }.first { it == listOf("to") }
     }
 
     /* Between its two reads, another thread makes a transaction, or gets as far as it can. */
@@ -93,7 +93,7 @@ class CoroutinesTest {
     @Test
     fun aDocumentIsNullWhileItDoesNotExist() = patiently {
         val document = replica().document("job")
-        val jobs = document.watch<Job>().produceIn(this)
+        val jobs = document.watch<Job> { throw it }.produceIn(this)
         assertNull(jobs.receive())
         document.write(JOB)
         assertEquals(JOB, jobs.receive())
@@ -105,7 +105,7 @@ class CoroutinesTest {
     @Test
     fun theLastOfManyChangesArrives() = patiently {
         val counter = replica().counter("clicks")
-        val last = async(start = CoroutineStart.UNDISPATCHED) { counter.snapshots().first { it == 1_000L } }
+        val last = async(start = CoroutineStart.UNDISPATCHED) { counter.snapshots { throw it }.first { it == 1_000L } }
         repeat(1_000) { counter.increment() }
 
         assertEquals(1_000L, last.await())
@@ -148,7 +148,7 @@ class CoroutinesTest {
                 readToken()
             }
             assertTrue(atServer.await(token, Duration.INFINITE))
-            space.register<Settings>("settings").snapshots().first { it == Optional.of(Settings("dark", 0, null)) }
+            space.register<Settings>("settings").snapshots { throw it }.first { it == Optional.of(Settings("dark", 0, null)) }
             space.awaitSynced()
             space.reports().first { it.status().state() == SyncStatus.State.STORED }
             client.spaces().reports().first { it.status().state() == SyncStatus.State.STORED }
@@ -175,7 +175,7 @@ class CoroutinesTest {
             assertThrows<ArithmeticException> { space.edit { Math.addExact(Int.MAX_VALUE, 1) } }
 
             val waiting = launch { space.editAndSync { counter("orders").increment() } }
-            space.watch { counter("orders").value() }.first { it == 1L }
+            space.watch("", { throw it }) { counter("orders").value() }.first { it == 1L }
             waiting.cancelAndJoin()
             client.goOnline()
             client.spaces().sendAll(2.minutes)

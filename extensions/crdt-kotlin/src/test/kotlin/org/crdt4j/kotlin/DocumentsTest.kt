@@ -395,7 +395,7 @@ class DocumentsTest {
     @Test
     fun aFlowShowsAChangeThatEqualsIgnores() = runBlocking<Unit> {
         dublin.doc.write(Ticket(1, "open"))
-        val seen = dublin.doc.watch<Ticket>().onEach { dublin.doc.write(Ticket(1, "closed")) }.take(2)
+        val seen = dublin.doc.watch<Ticket> { throw it }.onEach { dublin.doc.write(Ticket(1, "closed")) }.take(2)
 
         assertEquals(listOf("open", "closed"), withTimeout(2.minutes) { seen.map { it!!.state }.toList() })
     }

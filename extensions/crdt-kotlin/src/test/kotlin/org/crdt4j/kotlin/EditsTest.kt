@@ -46,7 +46,7 @@ class EditsTest {
                 }
             }
 
-            assertEquals((0..<300).toList(), spaces.space("notes").list<Int>("calls").snapshots().first { it.size == 300 })
+            assertEquals((0..<300).toList(), spaces.space("notes").list<Int>("calls").snapshots { throw it }.first { it.size == 300 })
             calls.forEach { it.cancelAndJoin() }
         }
     }

@@ -54,7 +54,7 @@ class FlowsTest {
 
     @Test
     fun aClassThatCannotBeUsedEndsTheFlow() = patiently {
-        assertThrows<IllegalArgumentException> { replica().document("text").watch<String>().first() }
+        assertThrows<IllegalArgumentException> { replica().document("text").watch<String> { throw it }.first() }
     }
 
     @Test
@@ -63,9 +63,9 @@ class FlowsTest {
             val spaces = server.client("ann").spaces()
             val space = spaces.space("notes")
             val flows = listOf<Flow<*>>(
-                space.document("booking").watch<Booking>(),
-                space.set<String>("tags").snapshots(),
-                space.watch { counter("visits").value() },
+                space.document("booking").watch<Booking> { throw it },
+                space.set<String>("tags").snapshots { throw it },
+                space.watch("", { throw it }) { counter("visits").value() },
                 space.statuses(),
                 space.reports(),
                 space.watchPresence(MutableStateFlow(mapOf("row" to "1"))),

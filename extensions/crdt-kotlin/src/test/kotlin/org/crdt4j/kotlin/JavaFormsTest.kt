@@ -2,14 +2,18 @@
 package org.crdt4j.kotlin
 
 import org.crdt4j.codec.Codec
+import org.crdt4j.document.Kind
+import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
 import org.crdt4j.document.OrElse
+import org.crdt4j.error.IncompatibleTypeException
 import org.crdt4j.replica.Replica
 import org.crdt4j.set.AddWinsSet
 import org.junit.jupiter.api.Assertions.assertEquals
-import org.junit.jupiter.api.Assertions.assertNotSame
 import org.junit.jupiter.api.Assertions.assertSame
+import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.assertThrows
 
 /** What the page "Kotlin" says of classes that the library takes for those of Java. */
 class JavaFormsTest {
@@ -38,25 +42,57 @@ class JavaFormsTest {
 
     data class AllWithout(@MergeById("id") val tasks: List<WithoutJvmRecord>)
 
+    object Noted {
+        @JvmRecord
+        data class WithoutDefaults(val id: Int, val priority: Int, val note: String?)
+
+        @JvmRecord
+        data class WithDefaults(val id: Int, val priority: Int = 3, val note: String? = "new")
+    }
+
     object Never
 
     @Test
-    fun aClassWithJvmRecordGetsOnlyTheDefaultsOfItsAnnotations() {
+    fun aClassWithJvmRecordGetsItsDefaults() {
         Replica.builder("eu").open().use { replica ->
             val plan = replica.document("plan")
             plan.write(Firsts(listOf(First(7))))
 
-            assertEquals(listOf(WithNumber(7, 0)), plan.read<Numbers>().tasks)
-            assertEquals(emptyList<WithText>(), plan.read<Texts>().tasks)
+            assertEquals(listOf(WithNumber(7, 3)), plan.read<Numbers>().tasks)
+            assertEquals(listOf(WithText(7, "ann")), plan.read<Texts>().tasks)
             assertEquals(listOf(Annotated(7)), plan.read<AllAnnotated>().tasks)
             assertEquals(listOf(WithoutJvmRecord(7)), plan.read<AllWithout>().tasks)
         }
     }
 
     @Test
-    fun anObjectStaysTheSameInstanceOnlyIfKotlinsFunctionRegistersIt() {
+    fun theDefaultsOfAJvmRecordReplaceNoZeroOrNullThatWasStored() {
+        val task = replica().document("task")
+        task.write(Noted.WithoutDefaults(7, 0, null))
+
+        assertEquals(Noted.WithDefaults(7, 0, null), task.read<Noted.WithDefaults>())
+    }
+
+    @Test
+    fun anObjectStaysTheSameInstanceHoweverItIsRegistered() {
         assertSame(Never, savedAndLoaded(Codec.builder().register<Never>(100).build()))
-        assertNotSame(Never, savedAndLoaded(Codec.builder().register(Never::class.java, 100).build()))
+        assertSame(Never, savedAndLoaded(Codec.builder().register(Never::class.java, 100).build()))
+    }
+
+    @Test
+    fun aSetThatHasBecomeNullableIsRefusedWhereItHasElements() {
+        data class Plain(val name: String, val tags: Set<String>)
+        data class Nullable(val name: String, @MergeAs(Kind.REGISTER) val tags: Set<String>?)
+        val replica = replica()
+        replica.document("tagged").write(Plain("roof", setOf("urgent")))
+        replica.document("bare").write(Plain("door", emptySet()))
+
+        val message = assertThrows<IncompatibleTypeException> { replica.document("tagged").read<Nullable>() }.message!!
+        assertThrows<IncompatibleTypeException> { replica.document("tagged").update<Nullable> { it.copy(tags = setOf("late")) } }
+
+        assertTrue("Nullable.tags" in message && "plain Set" in message, message)
+        assertEquals(Plain("roof", setOf("urgent")), replica.document("tagged").read<Plain>())
+        assertEquals(Nullable("door", null), replica.document("bare").read<Nullable>())
     }
 
     private fun savedAndLoaded(codec: Codec): Any {

@@ -8,6 +8,7 @@ import org.crdt4j.document.MapKind
 import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
 import org.crdt4j.document.MergeByKey
+import org.crdt4j.error.IncompatibleTypeException
 import org.crdt4j.replica.Replica
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertNull
@@ -81,6 +82,33 @@ class UnsignedTest {
 
         madrid.doc.update<Wide.Lamp> { it.copy(one = 255u, set = setOf(250u), list = it.list.drop(1) + 209u) }
         assertEquals(narrow.copy(one = 255u, set = setOf(250u), list = listOf(203u, 209u)), madrid.doc.read<Narrow.Lamp>())
+    }
+
+    @Test
+    fun aWiderNumberOfARegisteredClassKeepsItsValue() {
+        data class Small(val one: UByte, val nullable: UShort?, val level: Narrow.Level, val list: List<UByte>)
+        data class Large(val one: UInt, val nullable: ULong?, val level: Wide.Level, val list: List<UInt>)
+        val old = replica(3, Codec.builder().register<Small>(100).build())
+        val new = replica(4, Codec.builder().register<Large>(100).build())
+        old.register<Small>("lamp").assign(Small(200u, 50_000u, Narrow.Level(201u), listOf(202u)))
+
+        old.sendTo(new)
+
+        assertEquals(Large(200u, 50_000u, Wide.Level(201u), listOf(202u)), new.register<Large>("lamp").value().get())
+    }
+
+    @Test
+    fun aWiderIdIsRefusedWhereItWouldNameAnotherItem() {
+        data class Port(val id: UShort)
+        data class WidePort(val id: UInt)
+        data class Host(@MergeById("id") val ports: List<Port>)
+        data class WideHost(@MergeById("id") val ports: List<WidePort>)
+        dublin.doc.write(Host(listOf(Port(80u))))
+        assertEquals(WideHost(listOf(WidePort(80u))), dublin.doc.read<WideHost>())
+
+        dublin.doc.write(Host(listOf(Port(80u), Port(50_000u))))
+
+        assertThrows<IncompatibleTypeException> { dublin.doc.read<WideHost>() }
     }
 
     @Test

@@ -69,8 +69,8 @@ fun logIn(user: String, folder: File, server: URI, token: () -> String): Spaces 
 // end
 
 // snippet: kotlin-watch
-fun openTasks(space: Space): Flow<List<Task>> =
-    space.document("plan").watch<Plan>().map { plan -> plan?.tasks.orEmpty().filterNot { it.done } }
+fun openTasks(space: Space, showFailure: (Exception) -> Unit): Flow<List<Task>> =
+    space.document("plan").watch<Plan>(showFailure).map { plan -> plan?.tasks.orEmpty().filterNot { it.done } }
 // end
 
 // snippet: kotlin-edit
@@ -103,7 +103,7 @@ class TodoModel(private val space: Space, scope: CoroutineScope) {
     // The plan is read after each report, so a status never appears beside an older plan.
     private val stored = channelFlow {
         space.reports().collectLatest { report ->
-            space.watch("plan") { runCatching { plan.find<Plan>() } }.collect { read ->
+            space.watch("plan", onUnreadable = { throw it }) { runCatching { plan.find<Plan>() } }.collect { read ->
                 val status = if (read.isSuccess) statusOf(report) else "The plan cannot be read"
                 send(TodoState(read.getOrNull()?.tasks.orEmpty(), status, read.exceptionOrNull()))
             }
@@ -148,8 +148,8 @@ val codec: Codec = Codec.builder()
     .register<Product>(100, ClassHistory.start("name", "cents").added("unit", "piece"))
     .build()
 
-fun basket(space: Space): Flow<Set<Product>> = space.set<Product>("basket").snapshots()
+fun basket(space: Space): Flow<Set<Product>> = space.set<Product>("basket").snapshots { throw it }
 
-fun total(space: Space): Flow<Long> = space.watch {
+fun total(space: Space): Flow<Long> = space.watch(onUnreadable = { throw it }) {
     set<Product>("basket").sumOf { it.cents } - counter("discount").value()
 }

@@ -115,7 +115,7 @@ fun main() = runBlocking {
     }
 
     ann.space("home").editAndSync { register<ByteArray>("photo").assign(kotlin.random.Random(1).nextBytes(1_000_000)) }
-    val photo = bob.space("home").watch { register<ByteArray>("photo").value() }.first { it.isPresent }
+    val photo = bob.space("home").watch("", { throw it }) { register<ByteArray>("photo").value() }.first { it.isPresent }
     println(photo.get().size) // prints 1000000
     println(eve.space("home").reports().first { it.reason().isPresent }.reason().get().kind()) // prints LOGIN_NEEDED
 

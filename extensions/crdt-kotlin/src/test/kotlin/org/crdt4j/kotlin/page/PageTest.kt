@@ -176,7 +176,7 @@ class PageTest {
         tick(space, tasks[0].id)
         rename(space, "House")
 
-        assertEquals(tasks.drop(1), openTasks(space).first())
+        assertEquals(tasks.drop(1), openTasks(space) { throw it }.first())
         assertEquals("House", space.document("plan").read<Plan>().name)
     }
 
@@ -191,7 +191,7 @@ class PageTest {
         assertEquals(SecondTask("Roof", id = roof.id), items.find(roof.id))
 
         second.editAndSync { items.update(roof.id) { it.copy(summary = "New roof", priority = 1) } }
-        openTasks(first).first { it.single().title == "New roof" }
+        openTasks(first) { throw it }.first { it.single().title == "New roof" }
         tick(first, roof.id)
         first.awaitSynced()
         second.awaitSynced()

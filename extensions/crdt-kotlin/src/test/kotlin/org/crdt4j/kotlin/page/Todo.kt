@@ -33,7 +33,7 @@ fun main() = runBlocking {
     ann.space("home").submit { // returns at once, with or without a network
         document("plan").items(Plan::tasks, Task::id).add(Task(1, "Buy milk"))
     }
-    val plan = bob.space("home").document("plan").watch<Plan>().first { it != null }
+    val plan = bob.space("home").document("plan").watch<Plan> { throw it }.first { it != null }
     println(plan) // prints Plan(tasks=[Task(id=1, title=Buy milk, done=false)])
 
     listOf(ann, bob, server, endpoint, data).forEach { it.close() }
