@@ -16,11 +16,15 @@ import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.op.OpPnCounter;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
+import org.crdt4j.testing.CapturedLog;
 import org.crdt4j.testing.SmallValues;
 import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.AfterEach;
@@ -63,7 +67,19 @@ final class TransactionsAtPeersTest {
                     "tree",
                     (at, id) -> at.operations("e", MovableTree.<String, String>type())
                             .update(tree -> tree.addTop(id, id)),
-                    at -> at.operations("e", MovableTree.<String, String>type()).read(MovableTree::size)));
+                    at -> at.operations("e", MovableTree.<String, String>type()).read(MovableTree::size)),
+            new Entries(
+                    "movable list",
+                    (at, id) -> at.movableList("e").add(id),
+                    at -> at.movableList("e").size()),
+            new Entries(
+                    "nested set",
+                    (at, id) -> at.mapOf("e", AddWinsSet.<String>type()).update(id, set -> set.add(id)),
+                    at -> at.mapOf("e", AddWinsSet.<String>type()).size()),
+            new Entries(
+                    "text in a map",
+                    (at, id) -> at.mapOf("e", Text.type()).update("k", text -> text.append("x")),
+                    at -> at.mapOf("e", Text.type()).read("k", Text::length).orElse(0)));
 
     private static final List<Entries> IMMEDIATE = List.of(
             new Entries(
@@ -81,15 +97,7 @@ final class TransactionsAtPeersTest {
             new Entries(
                     "counter map",
                     (at, id) -> at.counterMap("e").increment("k"),
-                    at -> at.counterMap("e").get("k")),
-            new Entries(
-                    "movable list",
-                    (at, id) -> at.movableList("e").add(id),
-                    at -> at.movableList("e").size()),
-            new Entries(
-                    "nested set",
-                    (at, id) -> at.mapOf("e", AddWinsSet.<String>type()).update(id, set -> set.add(id)),
-                    at -> at.mapOf("e", AddWinsSet.<String>type()).size()));
+                    at -> at.counterMap("e").get("k")));
 
     private final List<Replica> opened = new ArrayList<>();
     private Instant now = Instant.parse("2026-03-02T09:00:00Z");
@@ -121,7 +129,7 @@ final class TransactionsAtPeersTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> entryThatBuildsOnAMissingOne_showsLaterThanItsTransaction_andATokenWaitsForIt() {
+    Stream<DynamicTest> entryThatMayBuildOnAMissingOne_waitsWithItsWholeTransaction() {
         return WAITING.stream().map(entries -> DynamicTest.dynamicTest(entries.name(), () -> overtake(entries, 0)));
     }
 
@@ -147,13 +155,119 @@ final class TransactionsAtPeersTest {
         ReadToken token = us.readToken();
 
         assertEquals(new Shown(2, 2), shown(us, entries));
-        assertEquals(new Shown(1, shownEarly), shown(asia, entries), entries.name());
+        assertEquals(new Shown(shownEarly, shownEarly), shown(asia, entries), entries.name());
         assertFalse(asia.await(token, Duration.ZERO));
 
         slow.forEach(asia::receive);
 
         assertTrue(asia.await(token, Duration.ZERO));
         assertEquals(new Shown(2, 2), shown(asia, entries));
+    }
+
+    private static void pay(Replica writer, String list) {
+        writer.update(tx -> {
+            tx.counter("payments of " + list).increment();
+            tx.list(list).add(writer.name());
+        });
+    }
+
+    @Test
+    void transactionOnOneObject_waitsForWhatOneOfItsChangesBuildsOn() {
+        Replica eu = open("eu");
+        Replica us = open("us");
+        Replica asia = open("asia");
+        byte[] slow = Talk.push(eu, at -> at.mapOf("notes", Text.type()).update("old", text -> text.append("a")));
+        us.receive(slow);
+        us.onPush(asia::receive);
+        us.update(tx -> List.of("old", "new")
+                .forEach(key -> tx.mapOf("notes", Text.type()).update(key, text -> text.append("b"))));
+
+        assertEquals(0, asia.mapOf("notes", Text.type()).size());
+        asia.receive(slow);
+        assertEquals(us.plainValue("notes"), asia.plainValue("notes"));
+    }
+
+    @Test
+    void laterTransaction_namesOnlyWhatIsNew_andWaitsForTheRestToo() {
+        Replica eu = open("eu");
+        Replica us = open("us");
+        Replica asia = open("asia");
+        byte[] slow = Talk.push(eu, at -> at.list("e").add("first"));
+        us.receive(slow);
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> us.update(tx -> {
+                    tx.list("e").add("undone");
+                    throw new IllegalArgumentException();
+                }));
+        byte[] first = Talk.push(us, at -> pay(at, "e"));
+        byte[] second = Talk.push(us, at -> pay(at, "e"));
+
+        assertEquals(List.of(eu.id()), writersNamedIn(first));
+        assertEquals(List.of(), writersNamedIn(second));
+        List.of(second, first).forEach(asia::receive);
+        assertEquals(0, asia.counter("payments of e").value());
+        asia.receive(slow);
+        assertEquals(2, asia.counter("payments of e").value());
+        assertEquals(List.of("first", "us", "us"), asia.list("e").snapshot());
+    }
+
+    private static List<ReplicaId> writersNamedIn(byte[] push) {
+        return ((Message.AnyPush) Talk.decode(push))
+                .parts().stream()
+                        .flatMap(part -> part.row().clock().origins().stream())
+                        .toList();
+    }
+
+    @Test
+    void refusedEntry_holdsBackOnlyTheTransactionsOnItsList_andIsLoggedOnce() {
+        Replica eu = open("eu");
+        Replica us = open("us");
+        Replica peer = open(Replica.builder("peer").codec(SmallValues.CODEC));
+        byte[] refused = Talk.push(eu, at -> at.list("blocked").add(SmallValues.TOO_LONG));
+        byte[] slow = Talk.push(open("asia"), at -> at.list("late").add("first"));
+        List.of(refused, slow).forEach(us::receive);
+        assertThrows(CrdtException.class, () -> peer.receive(refused));
+        us.onPush(peer::receive);
+
+        try (CapturedLog log = new CapturedLog()) {
+            List.of("blocked", "blocked", "late", "free").forEach(list -> pay(us, list));
+            assertEquals(1, log.with("'blocked'", "wait", "refused").size(), log::toString);
+            assertEquals(List.of(), log.with("'late'"));
+        }
+        assertEquals(1, peer.counter("payments of free").value());
+        peer.receive(slow);
+        peer.receive(us.digest());
+
+        assertEquals(1, peer.counter("payments of late").value());
+        assertEquals(0, peer.counter("payments of blocked").value());
+    }
+
+    @Test
+    void peerThatCompactionDidNotCount_getsATransactionWhole_althoughAnotherWriterHasLinkedItsObjectsLater() {
+        Replica eu = open("eu");
+        Replica us = open("us");
+        Replica reader = open("reader");
+        transfer(eu, 30);
+        IntStream.range(0, 600).forEach(page -> eu.counter("page/" + page).increment());
+        eu.counter("to").increment(1_000); // moves this object to a later message
+        transfer(us, 4);
+        Talk.among(us, reader);
+        Talk.among(eu, us);
+        eu.compact(List.of(eu.version(), us.version()));
+
+        for (byte[] message : eu.deltasSince(reader.version())) {
+            reader.receive(message);
+            assertEquals(-reader.counter("from").value(), reader.counter("to").value() % 1_000);
+        }
+        assertEquals(-34, reader.counter("from").value());
+    }
+
+    private static void transfer(Replica writer, long amount) {
+        writer.update(tx -> {
+            tx.counter("from").decrement(amount);
+            tx.counter("to").increment(amount);
+        });
     }
 
     @Test

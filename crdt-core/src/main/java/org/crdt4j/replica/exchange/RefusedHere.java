@@ -10,13 +10,16 @@ import java.util.Optional;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.BoundedMap;
+import org.crdt4j.platform.Logger;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.RefusalNotice;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.sync.Replies;
 
@@ -27,9 +30,18 @@ public final class RefusedHere {
 
     private static final int MAX_OBJECTS = 32;
 
+    private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
+    private static final String WARNING =
+            "replica {0}: changes of {1} wait, with the rest of their transactions, because an earlier change"
+                    + " was refused here: {2}. They take effect when that change is accepted, so give this replica the limits and classes of its peers";
+
+    /* the events on an object that were refused, by themselves or with their transaction */
+    private record Obstacle(VersionVector events, String reason, boolean isLogged) {}
+
     private final ReplicaState state;
     private final Replies replies;
     private final Map<String, RefusalNotice> byObject = new BoundedMap<>(MAX_OBJECTS);
+    private final Map<String, Obstacle> obstacles = new BoundedMap<>(MAX_OBJECTS);
 
     public RefusedHere(ReplicaState state, Replies replies) {
         this.state = state;
@@ -65,7 +77,41 @@ public final class RefusedHere {
         VersionVector all = earlier == null ? events : events.join(missing(object, earlier.events()));
         String text = String.valueOf(reason.getMessage());
         byObject.put(object, new RefusalNotice(state.id(), object, all, kind.get(), text));
+        addObstacles(message, object, text);
         return Optional.of(new RefusalNotice(state.id(), object, events, kind.get(), text));
+    }
+
+    private void addObstacles(Message message, String refused, String reason) {
+        List<String> objects =
+                message instanceof Message.AtomicPush push ? push.event().names() : List.of(refused);
+        for (String object : objects.subList(0, Math.min(objects.size(), MAX_OBJECTS))) {
+            Obstacle earlier = obstacles.get(object);
+            if (earlier == null || missing(object, earlier.events).isEmpty()) {
+                obstacles.put(object, new Obstacle(eventsOn(object, message), reason, false));
+            }
+        }
+    }
+
+    /** Logs once for each object that a push waits while an earlier change of that object is refused. */
+    void noteWaiting(Message.AnyPush push) {
+        if (obstacles.isEmpty()) {
+            return;
+        }
+        for (Message.Part part : push.parts()) {
+            String object = part.row().name();
+            Obstacle obstacle = obstacles.get(object);
+            if (obstacle != null
+                    && !obstacle.isLogged
+                    && !missing(object, obstacle.events).isEmpty()) {
+                obstacles.put(object, new Obstacle(obstacle.events, obstacle.reason, true));
+                LOGGER.log(
+                        Logger.Level.WARNING,
+                        WARNING,
+                        state.id(),
+                        PrintableText.escape(ObjectNames.quoted(object)),
+                        PrintableText.escape(obstacle.reason));
+            }
+        }
     }
 
     /** Returns the notices for a peer that has some of the refused events. An export, which is made for the empty version, gets all. */

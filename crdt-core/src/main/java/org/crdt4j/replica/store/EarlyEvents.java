@@ -44,20 +44,30 @@ public final class EarlyEvents {
         return size == 0;
     }
 
-    /** Removes the events that no longer have to wait, in the order of each origin. */
-    public void release(Predicate<Message.AnyPush> isDone) {
+    /**
+     * Removes the events that no longer have to wait, in the order of each origin.
+     *
+     * @param visitsAll whether to go on behind an event that still waits
+     */
+    public void release(Predicate<Message.AnyPush> isDone, boolean visitsAll) {
         int before;
         do {
             before = size;
-            waiting.values().forEach(events -> release(events, isDone));
+            waiting.values().forEach(events -> release(events, isDone, visitsAll));
             waiting.values().removeIf(Map::isEmpty);
         } while (size < before && size > 0); // events of several origins may wait for each other
     }
 
-    private void release(NavigableMap<Long, Message.AnyPush> events, Predicate<Message.AnyPush> isDone) {
-        while (!events.isEmpty() && isDone.test(events.firstEntry().getValue())) {
-            bytes -= events.pollFirstEntry().getValue().length();
-            size--;
+    private void release(
+            NavigableMap<Long, Message.AnyPush> events, Predicate<Message.AnyPush> isDone, boolean visitsAll) {
+        for (var next = events.firstEntry(); next != null; next = events.higherEntry(next.getKey())) {
+            if (isDone.test(next.getValue())) {
+                events.remove(next.getKey());
+                bytes -= next.getValue().length();
+                size--;
+            } else if (!visitsAll) {
+                return;
+            }
         }
     }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param traces adds the dots of what an object keeps of removed content, or is {@link Traces#NONE}
  * @param size tells what it costs to send an object without dots
  * @param copying tells what it costs to copy an object for a transaction
+ * @param showing tells whether a change can stay hidden after it has arrived
  */
 public record TypeRow<T>(
         Class<?> objects,
@@ -31,7 +32,8 @@ public record TypeRow<T>(
         BiConsumer<? super T, ? super T> restoring,
         BiConsumer<? super T, MutableCausalContext> traces,
         Size<? super T> size,
-        Copying copying) {
+        Copying copying,
+        Showing showing) {
 
     /** How a state refers to replicas. */
     public enum Form {
@@ -53,6 +55,14 @@ public record TypeRow<T>(
         COPIED
     }
 
+    /** When a replica shows a change that it has received. */
+    public enum Showing {
+        /** The change needs no other one, apart from those that it replaces. */
+        AT_ONCE,
+        /** The change may build on earlier ones, as an insert does on its neighbour, and is hidden until they have arrived. */
+        AFTER_EARLIER_CHANGES
+    }
+
     /** Counts the elements of an object that is sent whole. */
     public interface Size<T> {
         /** The object stays small, or is sent in part. */
@@ -69,7 +79,7 @@ public record TypeRow<T>(
             @Nullable CrdtType<T, ?, ?> type,
             BiConsumer<? super T, ? super T> restoring,
             BiConsumer<? super T, MutableCausalContext> traces) {
-        return new TypeRow<T>(objects, type, Form.DOTS, restoring, traces, Size.SMALL, Copying.SHARED);
+        return new TypeRow<T>(objects, type, Form.DOTS, restoring, traces, Size.SMALL, Copying.SHARED, Showing.AT_ONCE);
     }
 
     static <T extends Crdt<D, ?>, D extends Delta<D> & RunningTotals<D>> TypeRow<T> totals(
@@ -77,17 +87,32 @@ public record TypeRow<T>(
             @Nullable CrdtType<T, ?, ?> type,
             BiConsumer<? super T, ? super T> restoring,
             Copying copying) {
-        return new TypeRow<T>(objects, type, Form.RUNNING_TOTALS, restoring, Traces.NONE, Size.SMALL, copying);
+        return new TypeRow<T>(
+                objects, type, Form.RUNNING_TOTALS, restoring, Traces.NONE, Size.SMALL, copying, Showing.AT_ONCE);
     }
 
     /** Such a state only grows, so it has no way back and no traces that could be dropped. */
     static <T extends Crdt<D, ?>, D extends Delta<D> & Reissuable.SelfContained> TypeRow<T> selfContained(
             Class<?> objects, @Nullable CrdtType<T, ?, ?> type, Size<? super T> size, Copying copying) {
-        return new TypeRow<T>(objects, type, Form.SELF_CONTAINED, Restoring.IMPOSSIBLE, Traces.NONE, size, copying);
+        return new TypeRow<T>(
+                objects, type, Form.SELF_CONTAINED, Restoring.IMPOSSIBLE, Traces.NONE, size, copying, Showing.AT_ONCE);
     }
 
     /** Such an object may still restore itself, as a {@code Restorable}. */
     static <T> TypeRow<T> other(Class<T> objects, Size<? super T> size) {
-        return new TypeRow<T>(objects, null, Form.OTHER, Restoring.IMPOSSIBLE, Traces.NONE, size, Copying.COPIED);
+        return new TypeRow<T>(
+                objects,
+                null,
+                Form.OTHER,
+                Restoring.IMPOSSIBLE,
+                Traces.NONE,
+                size,
+                Copying.COPIED,
+                Showing.AFTER_EARLIER_CHANGES);
+    }
+
+    /** Returns this row for a type whose changes build on earlier ones. */
+    TypeRow<T> buildingOnEarlierChanges() {
+        return new TypeRow<T>(objects, type, form, restoring, traces, size, copying, Showing.AFTER_EARLIER_CHANGES);
     }
 }
