@@ -21,6 +21,9 @@ public final class Preparation {
     private boolean isInUpdate;
     private @Nullable Object made;
 
+    /** Creates the check of an object that has no owner yet. */
+    public Preparation() {}
+
     /** Notes that the operations of an object are applied only by the updates of its owner, and returns the object. */
     public static <T extends OpCrdt<?, ?, ?>> T own(T object) {
         Preparation preparation = object.preparation();

@@ -19,8 +19,6 @@ import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.Preparation;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
-import org.crdt4j.error.IncompatibleTypeException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Applies each event of an event log exactly once, regardless of how often, in which order and to which consumer the log delivers it.
@@ -51,8 +49,7 @@ import org.jspecify.annotations.Nullable;
  * with dots, each operation therefore keeps a dot until an update by this replica replaces it; operations of counters, grow-only sets, and
  * max and min registers leave no metadata.
  *
- * <p>Memory in addition to the object: three numbers and the name for each partition, the waiting events, and the window if there is one.
- * Not thread-safe.
+ * <p>Memory in addition to the object: three numbers and the name for each partition, and the waiting events. Not thread-safe.
  *
  * @param <T> the object
  * @param <O> its operations
@@ -63,7 +60,7 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
     private final T unseeing;
     private final HybridClock clock;
     private final OpReplica<T, O> replica;
-    private final @Nullable EventWindow window;
+    private final Optional<EventWindow.State> storedWindow;
     private final Map<SourcePartition, Source> sources = new HashMap<>();
     private final Map<ReplicaId, SourcePartition> names = new HashMap<>();
 
@@ -71,7 +68,7 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
     private record Source(ReplicaId origin, long start) {}
 
     /**
-     * Creates a consumer that has read nothing, without a window for ids.
+     * Creates a consumer that has read nothing.
      *
      * @param type the type of the object
      * @param replica the identity of this consumer, which must be unique
@@ -82,8 +79,7 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
                 type,
                 new SourceState<>(type.bottom(), Saved.of(replica), Map.of(), Optional.empty()),
                 clock,
-                CausalDelivery.Limits.DEFAULT,
-                Optional.empty());
+                CausalDelivery.Limits.DEFAULT);
     }
 
     /**
@@ -93,24 +89,16 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
      * @param saved the result of {@link #save}
      * @param clock the clock for this replica's own operations; also used to refuse event times that are too far in the future
      * @param limits the limits for waiting events; each counts as 32 bytes, whatever its size
-     * @param window remembers ids for {@link #acceptOnce}, empty for none; only this consumer may use it from now on
-     * @throws IncompatibleTypeException if the saved state has another window length, or a window although none is given
-     * @throws org.crdt4j.error.LimitExceededException if the saved state has more ids than the window permits
      */
     public SourceConsumer(
-            OpType<T, O, S> type,
-            SourceState<O, S> saved,
-            HybridClock clock,
-            CausalDelivery.Limits limits,
-            Optional<EventWindow> window) {
+            OpType<T, O, S> type, SourceState<O, S> saved, HybridClock clock, CausalDelivery.Limits limits) {
         this.unseeing = Preparation.own(type.create());
         this.clock = Objects.requireNonNull(clock, "clock");
-        this.window = window.orElse(null);
+        this.storedWindow = saved.window();
         T object = type.create();
         object.join(saved.state());
         this.replica = new OpReplica<>(object, new CausalDelivery<>(saved.delivery(), clock, limits));
         saved.starts().forEach(this::register);
-        saved.window().ifPresent(stored -> windowFor(stored).resume(stored));
     }
 
     private void register(SourcePartition source, long start) {
@@ -121,14 +109,6 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
                     source + " has the same identity as " + other + ": read one of them under another topic name");
         }
         sources.put(source, new Source(origin, start));
-    }
-
-    private EventWindow windowFor(EventWindow.State other) {
-        if (window == null) {
-            throw new IncompatibleTypeException(
-                    "this consumer has no window, the other one has one of " + other.windowMillis() + " ms");
-        }
-        return window;
     }
 
     private ReplicaId originOf(SourcePartition source) {
@@ -173,38 +153,6 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
             }
             throw refused;
         }
-    }
-
-    /**
-     * Applies an event that has an id but no place in a log, as an operation of this replica, unless the window contains the id. This is
-     * weaker than {@link #accept}: if two consumers process one event before either has joined the other's state, both count it.
-     *
-     * @param eventTime the event's own time
-     * @param prepare calls one of the object's own methods, on the live object, and returns its operation
-     * @return {@link EventWindow.Answer#FIRST} if it took effect, otherwise the reason why not; the caller decides what to do with an event
-     * that is too old
-     * @throws IllegalStateException if there is no window
-     * @throws org.crdt4j.error.LimitExceededException like {@link EventWindow#first}; nothing has changed
-     * @throws RuntimeException any exception of {@code prepare}, in which case nothing has changed, or of the object's observer, in which
-     * case the event has taken effect
-     */
-    public EventWindow.Answer acceptOnce(Object id, Instant eventTime, Function<? super T, ? extends O> prepare) {
-        if (window == null) {
-            throw new IllegalStateException("this consumer has no window to remember ids in");
-        }
-        if (window.ask(id, eventTime) != EventWindow.Answer.FIRST) {
-            return window.first(id, eventTime);
-        }
-        /* The id is remembered only if the event has taken effect, so that a failed event can be processed again. */
-        long before = replica.delivered(replica.replica());
-        try {
-            replica.update(prepare);
-        } finally {
-            if (replica.delivered(replica.replica()) > before) {
-                window.first(id, eventTime);
-            }
-        }
-        return EventWindow.Answer.FIRST;
     }
 
     /**
@@ -305,15 +253,11 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
      * @return whether anything took effect that had not taken effect here
      * @throws DuplicateReplicaException if the two consumers started a partition at different offsets, or if the other one knows operations
      * of this replica that this replica does not know; nothing has changed
-     * @throws IncompatibleTypeException if the other consumer has another window length, or a window although this one has none; nothing
-     * has changed
-     * @throws org.crdt4j.error.LimitExceededException if its time is too far in the future, or if both windows together have too many ids;
-     * nothing has changed
+     * @throws org.crdt4j.error.LimitExceededException if its time is too far in the future; nothing has changed
      * @throws RuntimeException any exception of the object's observer; the state was joined completely nevertheless
      */
     public boolean join(SourceState<O, S> other) {
         clock.check(other.delivery().time());
-        other.window().ifPresent(ids -> windowFor(ids).check(ids));
         VersionVector theirs = other.delivery().delivered();
         Map<SourcePartition, Long> taken = new HashMap<>();
         other.starts().forEach((source, start) -> {
@@ -325,7 +269,6 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
         return replica.advance(theirs, () -> {
             clock.resumeAfter(other.delivery().time());
             taken.forEach(this::register);
-            other.window().ifPresent(ids -> windowFor(ids).join(ids));
             replica.object().join(other.state());
         });
     }
@@ -355,16 +298,12 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
      * Returns the data to store across a restart, which another consumer can also {@linkplain #join join}. Store it as a whole, and before
      * it is passed to others.
      *
-     * @return an immutable copy; takes O(state + waiting events + ids)
+     * @return an immutable copy; takes O(state + waiting events)
      */
     public SourceState<O, S> save() {
         Map<SourcePartition, Long> starts = new HashMap<>();
         sources.forEach((source, known) -> starts.put(source, known.start));
-        return new SourceState<>(
-                replica.object().state(),
-                replica.save(),
-                starts,
-                Optional.ofNullable(window).map(EventWindow::state));
+        return new SourceState<>(replica.object().state(), replica.save(), starts, storedWindow);
     }
 
     @Override

@@ -21,7 +21,7 @@ import org.crdt4j.internal.Sets;
  * @param state the effect of the events
  * @param delivery the delivered offset of each partition, and the waiting events
  * @param starts the known partitions, each with the offset of its first event that counts
- * @param window the remembered ids, if there is a window
+ * @param window the IDs of events that a release up to 1.4.0 has stored here; a consumer saves them again, but does not use them
  */
 public record SourceState<O, S extends Delta<S>>(
         S state, Saved<O> delivery, Map<SourcePartition, Long> starts, Optional<EventWindow.State> window) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -25,10 +24,8 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.DuplicateReplicaException;
-import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.op.CausalDelivery.Limits;
-import org.crdt4j.op.EventWindow.Answer;
 import org.junit.jupiter.api.Test;
 
 final class SourceConsumerTest {
@@ -55,12 +52,8 @@ final class SourceConsumerTest {
     }
 
     private static SourceConsumer<OpPnCounter, OpPnCounter.Add, Sums> resumed(
-            SourceState<OpPnCounter.Add, Sums> saved, EventWindow window) {
-        return new SourceConsumer<>(OpPnCounter.type(), saved, clock(), Limits.DEFAULT, Optional.of(window));
-    }
-
-    private static EventWindow window(Duration length) {
-        return new EventWindow(length, clock());
+            SourceState<OpPnCounter.Add, Sums> saved) {
+        return new SourceConsumer<>(OpPnCounter.type(), saved, clock(), Limits.DEFAULT);
     }
 
     private static boolean take(SourceConsumer<OpPnCounter, OpPnCounter.Add, Sums> consumer, long offset) {
@@ -121,7 +114,7 @@ final class SourceConsumerTest {
         assertEquals(5, a.replica().pending());
         assertEquals(0b1111, value(a));
         assertEquals("[sales/0@4]", a.missing().toString());
-        var again = resumed(a.save(), window(Duration.ZERO));
+        var again = resumed(a.save());
         assertEquals(a.missing(), again.missing(), "also after a restart");
         assertEquals(1, again.skipTo(SALES, 5));
         assertEquals(0b1111101111, value(again));
@@ -223,8 +216,7 @@ final class SourceConsumerTest {
 
     @Test
     void noRoom_isRefusedAndTakenLater() {
-        var narrow = new SourceConsumer<>(
-                OpPnCounter.type(), nothing(A), clock(), new Limits(2, 1_000, 5), Optional.empty());
+        var narrow = new SourceConsumer<>(OpPnCounter.type(), nothing(A), clock(), new Limits(2, 1_000, 5));
         refused(LimitExceededException.class, narrow, () -> take(narrow, 5));
         take(narrow, 1);
         take(narrow, 2);
@@ -336,55 +328,6 @@ final class SourceConsumerTest {
     }
 
     @Test
-    void idOfAnEvent_countsOnceAlsoAfterARestart() {
-        var first = resumed(nothing(A), window(Duration.ofMillis(100)));
-        assertEquals(Answer.FIRST, first.acceptOnce("x", NOON, OpPnCounter::increment));
-        assertEquals(Answer.REPEATED, first.acceptOnce("x", NOON, OpPnCounter::increment));
-        assertEquals(Answer.TOO_OLD, first.acceptOnce("w", NOON.minusMillis(101), OpPnCounter::increment));
-        assertEquals(1, value(first));
-        var again = resumed(first.save(), window(Duration.ofMillis(100)));
-        assertEquals(Answer.REPEATED, again.acceptOnce("x", NOON, OpPnCounter::increment));
-        assertEquals(Answer.FIRST, again.acceptOnce("y", NOON, OpPnCounter::increment));
-        assertEquals(2, value(again));
-        var next = resumed(nothing(B), window(Duration.ofMillis(100)));
-        next.join(again.save());
-        assertEquals(Answer.REPEATED, next.acceptOnce("y", NOON, OpPnCounter::increment));
-        assertEquals(2, value(next));
-    }
-
-    @Test
-    void idOfAnEventThatFailed_isNotRemembered() {
-        var consumer = resumed(nothing(A), window(Duration.ofMillis(100)));
-        AtomicInteger tries = new AtomicInteger();
-        refused(
-                IllegalStateException.class,
-                consumer,
-                () -> consumer.acceptOnce("x", NOON, counter -> {
-                    throw new IllegalStateException("no such product " + tries.incrementAndGet());
-                }));
-        consumer.replica().object().observe(change -> {
-            throw new IllegalStateException("observer");
-        });
-        assertThrows(IllegalStateException.class, () -> consumer.acceptOnce("x", NOON, OpPnCounter::increment));
-        assertEquals(Answer.REPEATED, consumer.acceptOnce("x", NOON, OpPnCounter::increment));
-        assertEquals(1, value(consumer));
-    }
-
-    @Test
-    void windowThatDiffers_isRefused() {
-        var with = resumed(nothing(A), window(Duration.ofMillis(100)));
-        with.acceptOnce("x", NOON, OpPnCounter::increment);
-        var other = resumed(nothing(B), window(Duration.ofMillis(99)));
-        refused(IncompatibleTypeException.class, other, () -> other.join(with.save()));
-        refused(IncompatibleTypeException.class, a, () -> a.join(with.save()));
-        assertThrows(
-                IncompatibleTypeException.class,
-                () -> new SourceConsumer<>(OpPnCounter.type(), with.save(), clock(), Limits.DEFAULT, Optional.empty()));
-        assertThrows(IllegalStateException.class, () -> a.acceptOnce("x", NOON, OpPnCounter::increment));
-        assertTrue(other.join(b.save()) || value(other) == 0, "who has no window has nothing to say of it");
-    }
-
-    @Test
     void origin_isTheSameForEver() {
         assertEquals("1765b06c18cc7483.1221255203", SALES.origin().toString());
         assertEquals(new org.crdt4j.causality.Dot(SALES.origin(), 8), new SourceId("sales", 0, 7).dot());
@@ -425,23 +368,24 @@ final class SourceConsumerTest {
         assertEquals("sales/0@7", new SourceId("sales", 0, 7).toString());
     }
 
+    /* These bytes are those of 1.4.0. Its consumer has counted offset 0 and two events with IDs, and two events wait. */
     @Test
-    void state_keepsItsBytes() {
-        var consumer = resumed(nothing(A), window(Duration.ofMillis(100)));
-        take(consumer, 0);
-        take(consumer, 2);
-        consumer.accept(new SourceId("returns", 3, 1), NOON, OpPnCounter::decrement);
-        consumer.acceptOnce("x", NOON, OpPnCounter::increment);
-        consumer.acceptOnce("w", NOON.minusMillis(7), OpPnCounter::increment);
-        SourceState<OpPnCounter.Add, Sums> saved = consumer.save();
-        byte[] message = Codec.standard().encode(FORMAT, saved);
-        assertEquals(
-                "010200000000000000000100020102011765b06c18cc7483a3c0abc60401010100020002010100848080a4e80302"
-                        + "01060003082002867d95d9a3a688dea8e687ce05040000012000028772657475726e7303008573616c6573000001640002817781780700",
-                HexFormat.of().formatHex(message));
-        assertEquals(saved, Codec.standard().decode(FORMAT, message));
-        var again = resumed(Codec.standard().decode(FORMAT, message), window(Duration.ofMillis(100)));
-        assertEquals(saved, again.save());
+    void stateWithAWindow_opensWhole_andKeepsItsBytes() {
+        String stored = "010200000000000000000100020102011765b06c18cc7483a3c0abc60401010100020002010100848080a4e80302"
+                + "01060003082002867d95d9a3a688dea8e687ce05040000012000028772657475726e7303008573616c6573000001640002817781780700";
+        SourceState<OpPnCounter.Add, Sums> saved =
+                Codec.standard().decode(FORMAT, HexFormat.of().parseHex(stored));
+        assertEquals(Optional.of(new EventWindow.State(100, Map.of("x", 1_000_000L, "w", 999_993L))), saved.window());
+        var again = resumed(saved);
+        assertEquals(stored, HexFormat.of().formatHex(Codec.standard().encode(FORMAT, again.save())));
+
+        take(a, 0);
+        assertEquals(value(a) + 2, value(again));
+        assertTrue(b.join(saved));
+        assertEquals(value(again), value(b));
+        take(again, 1);
+        assertEquals(3, again.position(SALES));
+        assertEquals(saved.window(), again.save().window());
     }
 
     @Test

@@ -92,8 +92,7 @@ final class SourceLogSimulation {
                 positions[partition] = consumer.position(source(partition));
             }
             SourceState<OpPnCounter.Add, Sums> saved = CODEC.decode(FORMAT, stored);
-            consumer = new SourceConsumer<>(
-                    OpPnCounter.type(), saved, clock(), CausalDelivery.Limits.DEFAULT, java.util.Optional.empty());
+            consumer = new SourceConsumer<>(OpPnCounter.type(), saved, clock(), CausalDelivery.Limits.DEFAULT);
             for (int partition = 0; partition < PARTITIONS; partition++) {
                 if (mistake == Mistake.POSITION_SAVED_APART) {
                     consumer.skipTo(source(partition), positions[partition]);

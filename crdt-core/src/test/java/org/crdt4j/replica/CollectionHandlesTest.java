@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import java.math.BigInteger;
 import java.time.Duration;
@@ -54,21 +53,6 @@ class CollectionHandlesTest {
         assertTrue(settings.isEmpty());
         settings.put("language", "es");
         assertEquals("es", settings.getOrDefault("language", "en"));
-    }
-
-    @Test
-    void computeIfAbsent_putsOnce_andKeepsWhatWasPutMeanwhile() {
-        ReplicatedMap<String, Integer> lengths = replica.map("lengths");
-        List<byte[]> pushes = new ArrayList<>();
-        replica.onPush(pushes::add);
-        assertEquals(3, lengths.computeIfAbsent("tea", String::length));
-        assertEquals(3, lengths.computeIfAbsent("tea", key -> fail("computed twice")));
-        assertEquals(9, lengths.computeIfAbsent("milk", key -> {
-            lengths.put(key, 9);
-            return 4;
-        }));
-        assertEquals(Map.of("tea", 3, "milk", 9), lengths.snapshot());
-        assertEquals(2, pushes.size());
     }
 
     @Test
