@@ -45,14 +45,15 @@ final class Repair {
             if (Files.exists(path.resolve(UNFINISHED))) {
                 deleteAll();
             }
-            long generation = directory.generation(disk, StateFile.read(disk, path));
-            return generation == 0 ? Optional.empty() : repair(generation);
+            StateFile state = StateFile.read(disk, path);
+            long generation = directory.generation(disk, state);
+            return generation == 0 ? Optional.empty() : repair(generation, state);
         } finally {
             lock.close();
         }
     }
 
-    private Optional<RepairReport> repair(long generation) throws IOException {
+    private Optional<RepairReport> repair(long generation, StateFile state) throws IOException {
         Path file = directory.journal(generation);
         Path snapshot = directory.snapshot(generation);
         try {
@@ -61,13 +62,18 @@ final class Repair {
             return Optional.of(discardGeneration(file, snapshot));
         }
         JournalScan scan = JournalScan.ofDamaged(disk, file, snapshot, JournalScan.Sink.NONE);
-        if (scan.damagedTail().isEmpty() && !scan.isHeaderDamaged()) {
+        if (scan.damagedTail().isEmpty() && !scan.isHeaderDamaged() && !state.hasLostRecords(generation, scan)) {
             new TrialOpening(disk, snapshot, file).check();
             return Optional.empty();
         }
-        Path original = directory.path().resolve(DAMAGED + file.getFileName());
-        Files.copy(file, original, StandardCopyOption.REPLACE_EXISTING);
-        Path repaired = write(scan, file, snapshot);
+        /* A copy must still be detected after the repair, which replaces the journal and the state file. A journal without a fingerprint
+         * is treated as a copy, and so is a closed storage on another machine. */
+        boolean isCopy = scan.isCopied()
+                || scan.isHeaderDamaged()
+                || state.isReplaced()
+                || (state.kind() == StateFile.Kind.CLOSED && state.mayBeEarlier(disk, file));
+        Path original = copy(file);
+        Path repaired = write(file, snapshot, isCopy);
         new StateFile(StateFile.Kind.TRUNCATED, generation, 0).write(disk, directory.path());
         disk.rename(repaired, file);
         disk.forceDirectory(directory.path());
@@ -103,10 +109,8 @@ final class Repair {
         Disk.delete(directory.path().resolve(UNFINISHED));
     }
 
-    private Path write(JournalScan scan, Path file, Path snapshot) throws IOException {
+    private Path write(Path file, Path snapshot, boolean isCopy) throws IOException {
         Path repaired = directory.path().resolve(TEMPORARY);
-        /* A copy must still be detected after the repair; a journal without a fingerprint is treated as a copy. */
-        boolean isCopy = scan.isCopied() || scan.isHeaderDamaged();
         try (JournalFile journal = JournalFile.create(disk, repaired, isCopy ? repaired : snapshot)) {
             JournalScan.ofDamaged(disk, file, snapshot, journal::append);
             journal.forceAll();

@@ -119,6 +119,11 @@ record StateFile(Kind kind, long generation, long end, long boot, long machine, 
                 : kind == Kind.CLOSED && generation == journal && end == scan.end();
     }
 
+    /** Returns whether the journal lacks records that it had at its clean close. The seal at its end has no change, so it may be missing. */
+    boolean hasLostRecords(long journal, JournalScan scan) {
+        return kind == Kind.CLOSED && generation == journal && scan.end() < end - JournalRecord.HEADER_BYTES;
+    }
+
     /**
      * Returns whether 0.1.0 was the last to write the journal. It knows nothing of this file, so after a rollback the journal
      * has grown beyond the recorded end.

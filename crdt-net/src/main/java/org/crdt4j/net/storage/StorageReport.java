@@ -23,7 +23,7 @@ public record StorageReport(boolean cleanlyClosed, long records, boolean copied,
 
     /**
      * Bytes at the end of a journal that are not a complete record: one was being written when the power failed or the disk was full, or the
-     * last one was damaged later. A journal that is shorter than it was when it was closed has such a tail too.
+     * last one was damaged later.
      *
      * @param file the journal
      * @param offset where the damage begins, in bytes

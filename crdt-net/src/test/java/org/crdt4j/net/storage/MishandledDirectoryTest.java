@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.storage;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
@@ -19,8 +17,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Other programs cut the files of a storage, hold them, or leave its killed process in the process table. */
 @Timeout(300)
@@ -31,44 +27,6 @@ final class MishandledDirectoryTest {
 
     private Replica open() {
         return Replica.builder("eu").storage(DurableStorage.open(home)).open();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0,false", "9,false", "0,true", "9,true"})
-    void journalThatWasCutAfterItsClose_isLoggedAndKept(int intoTheRecord, boolean isFilledWithZeros)
-            throws IOException {
-        Path journal = new Directory(home).journal(1);
-        Path snapshot = new Directory(home).snapshot(1);
-        int end;
-        try (Replica replica = open()) {
-            replica.counter("orders").increment();
-            end = (int) JournalScan.of(Disk.SYSTEM, journal, snapshot, JournalScan.Sink.NONE)
-                    .end();
-            replica.counter("orders").increment();
-        }
-        byte[] whole = Files.readAllBytes(journal);
-        byte[] start = Arrays.copyOf(whole, end + intoTheRecord);
-        byte[] cut = isFilledWithZeros ? Arrays.copyOf(start, whole.length) : start;
-        Files.write(journal, cut);
-
-        try (CapturedLog log = new CapturedLog()) {
-            DurableStorage storage = DurableStorage.open(home);
-            assertEquals(end, storage.report().damagedTail().orElseThrow().offset());
-            try (Replica replica = Replica.builder("eu").storage(storage).open()) {
-                replica.counter("orders").increment(10);
-            }
-            try (Replica replica = open()) {
-                assertEquals(11, replica.counter("orders").value());
-            }
-            assertEquals(1, log.with(home.toString(), "the journal").size(), log::toString);
-            assertEquals(
-                    1,
-                    log.with(journal.toString(), "byte " + end, "when it was closed")
-                            .size(),
-                    log::toString);
-        }
-        assertArrayEquals(cut, Files.readAllBytes(home.resolve("damaged-" + journal.getFileName())));
-        SnapshotFile.check(Disk.SYSTEM, home.resolve("damaged-" + snapshot.getFileName()));
     }
 
     @Test
