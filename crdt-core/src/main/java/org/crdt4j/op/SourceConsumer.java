@@ -89,6 +89,7 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
      * @param saved the result of {@link #save}
      * @param clock the clock for this replica's own operations; also used to refuse event times that are too far in the future
      * @param limits the limits for waiting events; each counts as 32 bytes, whatever its size
+     * @since 2.0.0
      */
     public SourceConsumer(
             OpType<T, O, S> type, SourceState<O, S> saved, HybridClock clock, CausalDelivery.Limits limits) {
