@@ -19,6 +19,8 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
 import org.crdt4j.server.SocketServer;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
@@ -96,7 +98,13 @@ public final class Server implements AutoCloseable {
 
     private record Stop(String first, int second) {}
 
-    private record Ride(UUID id, Instant start, Duration length, Fare fare, List<Integer> cars, Stop stop) {}
+    private record Ride(
+            UUID id,
+            Instant start,
+            Duration length,
+            Fare fare,
+            @MergeAs(Kind.REGISTER) List<Integer> cars,
+            Stop stop) {}
 
     /** Runs the app that is written in Kotlin, whose data classes have the components of the server's records; returns its output. */
     String checkKotlin(Callable<String> app) throws Exception {
