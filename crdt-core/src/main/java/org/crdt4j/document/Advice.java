@@ -86,9 +86,15 @@ record Advice(Class<?> owner, String subject) {
                         + " again, call write(record)");
     }
 
-    /** Logs that a value which could merge is stored whole, because the type of its component is not known. */
+    /** Refuses a collection, and logs a record, that would be stored whole because the type of its component is not known. */
     void onUnknownType(Object value) {
-        if (value instanceof Collection || value instanceof Map || RecordType.describes(value.getClass())) {
+        if (value instanceof Collection || value instanceof Map) {
+            throw undeclared(
+                    "declare @MergeAs(Kind.REGISTER) if it is one value, or write its type out in place of the type"
+                            + " parameter. The argument of that parameter is known only if its record is a component of another one");
+        } else if (value instanceof Optional<?> optional) {
+            optional.ifPresent(this::onUnknownType);
+        } else if (RecordType.describes(value.getClass())) {
             once(
                     "type parameter",
                     ONE_REGISTER
@@ -125,14 +131,31 @@ record Advice(Class<?> owner, String subject) {
                         + "' in paths and maps");
     }
 
-    /** Logs the collection or annotation in the component that does not merge, if there is one. */
-    void onMerging(FieldForm field, Merging merging) {
-        FieldForm values = field;
-        while (values.entries() != null) {
-            values = values.entries().values();
+    /** Refuses a component that is a collection in one register without saying so, or a map that has such values. */
+    void checkDeclared(FieldForm field, Merging merging) {
+        FieldForm values = field.innermost();
+        Type declared = values.form().declared();
+        boolean isOptional = ValueForm.rawClass(declared) == Optional.class;
+        Class<?> type = ValueForm.rawClass(isOptional ? ValueForm.argument(declared, 0) : declared);
+        if (merging.kind() == null && values.kind() == Kind.REGISTER && isCollection(type)) {
+            String generic = declared instanceof TypeArgument
+                    ? ". Its type is a type argument, so an annotation applies to all uses of its record: if these differ, write"
+                            + " the type out in a record of its own"
+                    : "";
+            throw undeclared((field.entries() == null ? onRegister(type) : onValues()) + generic);
         }
+    }
+
+    private IllegalArgumentException undeclared(String remedy) {
+        return new IllegalArgumentException(subject
+                + " does not declare how its collection merges, so one of two concurrent changes would be lost: "
+                + remedy);
+    }
+
+    /** Logs the part or the annotation of the component that does not merge, if there is one. */
+    void onMerging(FieldForm field, Merging merging) {
+        FieldForm values = field.innermost();
         ValueForm form = values.form();
-        boolean isUndeclared = merging.kind() == null && isCollection(form);
         if (merging.kind() == null
                 && values.kind() == Kind.REGISTER
                 && form.declared() instanceof TypeArgument
@@ -143,10 +166,8 @@ record Advice(Class<?> owner, String subject) {
                             + "write its type out in place of the type parameter, or declare its kind with @MergeAs");
         }
         Optional<String> problem = switch (values.kind()) {
-            case REGISTER ->
-                isUndeclared ? Optional.of(field.entries() == null ? onRegister(form) : onValues()) : Optional.empty();
             case LIST, MOVABLE_LIST ->
-                isCollection(form)
+                isCollection(form.type())
                         ? Optional.of(
                                 "has items that are collections, and each of them merges as one value: to merge their"
                                         + " content, put each into a record with an id, and declare @MergeById")
@@ -214,40 +235,37 @@ record Advice(Class<?> owner, String subject) {
         }
     }
 
-    /* These merge by themselves if they are written out. */
+    /* This merges by itself if it is written out. */
     private static boolean isKeptWhole(ValueForm argument) {
-        return argument.type() == Set.class
-                || (argument.type() == Optional.class
-                        && RecordType.describes(ValueForm.rawClass(ValueForm.argument(argument.declared(), 0))));
+        return argument.type() == Optional.class
+                && RecordType.describes(ValueForm.rawClass(ValueForm.argument(argument.declared(), 0)));
     }
 
-    private static boolean isCollection(ValueForm form) {
-        return Collection.class.isAssignableFrom(form.type()) || Map.class.isAssignableFrom(form.type());
+    private static boolean isCollection(Class<?> type) {
+        return type == Iterable.class || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
     }
 
-    private static String onRegister(ValueForm form) {
-        ValueForm element = form.element();
-        String remedy;
-        if (Map.class.isAssignableFrom(form.type())) {
-            remedy = "a Map with @MergeByKey to merge its entries";
-        } else if (Set.class.isAssignableFrom(form.type())) {
-            remedy = "a Set to merge its elements";
-        } else if (element != null && RecordType.describes(element.type())) {
-            return ONE_REGISTER
-                    + "declare a List with @MergeById to merge its items field by field, with @MergeAs(Kind.LIST) or"
-                    + " Kind.MOVABLE_LIST to merge whole items (what is stored as a register is then not read), or"
-                    + " @MergeAs(Kind.REGISTER) if that is intended";
+    private static String onRegister(Class<?> type) {
+        String merged;
+        if (Map.class.isAssignableFrom(type)) {
+            merged =
+                    "a Map with @MergeByKey, or with @MergeByKey(MapKind.COUNTERS) or MapKind.QUANTITIES if its values are counts";
+        } else if (Set.class.isAssignableFrom(type)) {
+            merged = "a plain Set";
         } else {
-            remedy = "a List with @MergeAs(Kind.LIST) or Kind.MOVABLE_LIST to merge its items";
+            merged =
+                    "a List with @MergeAs(Kind.LIST), with @MergeAs(Kind.MOVABLE_LIST) if users reorder it, or with @MergeById if"
+                            + " its items are records with ids";
         }
-        return ONE_REGISTER + "declare " + remedy
-                + " (what is stored as a register is then not read), or @MergeAs(Kind.REGISTER) if that is intended";
+        return "declare it as " + merged
+                + ". A collection that merges is neither nullable nor an Optional. If it is one value,"
+                + " declare @MergeAs(Kind.REGISTER), which also keeps the form of stored documents";
     }
 
     private static String onValues() {
-        return "has a register for each key, so of two concurrent changes of one collection one is lost: declare Lists with"
-                + " @MergeByKey(valuesAs = Kind.LIST) or with @MergeById to merge their items, or valuesAs = Kind.REGISTER if that"
-                + " is intended";
+        return "declare its values as Lists with @MergeByKey(valuesAs = Kind.LIST), Kind.MOVABLE_LIST or @MergeById, or as plain"
+                + " Sets or Maps. If each is one value, declare @MergeByKey(valuesAs = Kind.REGISTER), which also keeps the form of"
+                + " stored documents";
     }
 
     private static Optional<String> onElements(ValueForm element) {
@@ -266,7 +284,8 @@ record Advice(Class<?> owner, String subject) {
             FieldForm field = component.field();
             Optional<String> part;
             if (field.kind() == Kind.REGISTER) {
-                boolean isUndeclared = component.merging().kind() == null && isCollection(field.form());
+                boolean isUndeclared = component.merging().kind() == null
+                        && isCollection(field.form().type());
                 part = isUndeclared ? Optional.of(component.toString()) : Optional.empty();
             } else if (field.kind() == Kind.DOCUMENT
                     && RecordType.describes(field.form().type())) {

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Merges a {@code Map} component of a record key by key. Changes of different keys are independent, and a change of a key wins over its
- * concurrent removal. Without this annotation the whole map is one register, in which one of two concurrent changes is lost.
+ * concurrent removal. A map that is meant as one value has {@code @MergeAs(Kind.REGISTER)} instead.
  *
  * <pre>{@code
  * record Cart(@MergeByKey(MapKind.QUANTITIES) Map<String, Integer> items, @MergeByKey Map<String, String> notes) {}

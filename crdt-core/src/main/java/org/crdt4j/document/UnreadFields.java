@@ -17,7 +17,7 @@ final class UnreadFields {
         List<Component> owners = policy.ownersOf(field);
         boolean isRead = owners.isEmpty()
                 ? field.equals(StoredItems.ADDED)
-                : owners.get(0).field().reads(field.kind());
+                : owners.get(0).reads(field.kind(), document);
         if (isRead || !document.hasContent(field) || policy.hasRemoved(field.name())) {
             return Optional.empty();
         } else if (!owners.isEmpty()) {

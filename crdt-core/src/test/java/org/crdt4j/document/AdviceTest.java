@@ -3,13 +3,10 @@ package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
@@ -35,13 +32,7 @@ class AdviceTest {
             @MergeAs(Kind.LIST) List<Tagged> setInAnItem,
             @MergeAs(Kind.LIST) List<List<String>> listInAList,
             Set<Room> annotationInAnElement,
-            @MergeByKey Map<String, List<String>> listInAMap,
-            @MergeByKey Map<String, Map<String, List<String>>> listInTwoMaps,
-            @MergeByKey(valuesAs = Kind.LIST) Map<String, List<Room>> annotationInAListInAMap,
-            Optional<List<String>> optionalList,
-            Optional<Set<String>> optionalSet,
-            Collection<String> collection,
-            SortedSet<String> sortedSet) {}
+            @MergeByKey(valuesAs = Kind.LIST) Map<String, List<Room>> annotationInAListInAMap) {}
 
     record Clear(
             @MergeById("id") List<Room> byId,
@@ -65,19 +56,7 @@ class AdviceTest {
 
     @Test
     void whatCannotMergeAsItSeems_isNamedOnce() {
-        Misleading record = new Misleading(
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Set.of(),
-                Map.of(),
-                Map.of(),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                new TreeSet<>());
+        Misleading record = new Misleading(List.of(), List.of(), List.of(), List.of(), Set.of(), Map.of());
 
         assertEquals(
                 List.of(
@@ -86,13 +65,7 @@ class AdviceTest {
                         "setInAnItem",
                         "listInAList",
                         "annotationInAnElement",
-                        "listInAMap",
-                        "listInTwoMaps",
-                        "annotationInAListInAMap",
-                        "optionalList",
-                        "optionalSet",
-                        "collection",
-                        "sortedSet"),
+                        "annotationInAListInAMap"),
                 componentsNamedFor(record));
     }
 

@@ -26,7 +26,7 @@ class ConcurrentWritesTest {
             @MergeAs(Kind.COUNTER) int visits,
             Set<Integer> tags,
             @MergeAs(Kind.FLAG) boolean on,
-            List<String> lines,
+            @MergeAs(Kind.REGISTER) List<String> lines,
             Inner inner) {}
 
     private static Outer random(Random random) {

@@ -71,7 +71,7 @@ class DocumentRecordTest {
             @OrElse("en") String language,
             @OrElse("3") int retries,
             @OrElse("GOOD") Mood mood,
-            List<String> phones,
+            @MergeAs(Kind.REGISTER) List<String> phones,
             Optional<Address> second) {}
 
     private static final Profile ANN = new Profile("Ann", 1, Set.of("a"), new Address("Quay", "Cork"), true);
@@ -288,7 +288,10 @@ class DocumentRecordTest {
         assertTrue(refusal.getMessage().contains("java.lang.Integer"), refusal::getMessage);
     }
 
-    record Moods(@OrElse("GOOD") Mood mood, Set<Mood> seen, List<Mood> log) {}
+    record Moods(
+            @OrElse("GOOD") Mood mood,
+            Set<Mood> seen,
+            @MergeAs(Kind.REGISTER) List<Mood> log) {}
 
     @Test
     void enums_areStoredByName_andUnknownConstantsAreKept() {
@@ -431,7 +434,12 @@ class DocumentRecordTest {
         assertThrows(IllegalArgumentException.class, () -> plain.field("name", Kind.DOCUMENT));
     }
 
-    record Bits(boolean on, int number, Optional<Boolean> maybe, List<String> list, Map<String, Integer> map) {}
+    record Bits(
+            boolean on,
+            int number,
+            Optional<Boolean> maybe,
+            @MergeAs(Kind.REGISTER) List<String> list,
+            @MergeAs(Kind.REGISTER) Map<String, Integer> map) {}
 
     @Test
     void flags_areBooleansAndNoOptionals() {

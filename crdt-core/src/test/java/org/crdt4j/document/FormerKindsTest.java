@@ -105,7 +105,7 @@ class FormerKindsTest {
     }
 
     record OldHouse(
-            @MergeByKey Map<String, List<Task>> rooms,
+            @MergeByKey(valuesAs = Kind.REGISTER) Map<String, List<Task>> rooms,
             @MergeByKey Map<String, String> texts) {}
 
     record House(

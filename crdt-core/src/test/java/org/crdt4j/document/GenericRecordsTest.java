@@ -64,15 +64,17 @@ final class GenericRecordsTest extends TwoWriters {
         assertEquals(dublin.document("plain").snapshot(), ann.snapshot());
     }
 
-    record Numbers(Slot<Long> one, Slot<List<Long>> many, Slot<Box> none) {}
+    record WholeSlot<V>(int id, @MergeAs(Kind.REGISTER) V content) {}
+
+    record Numbers(Slot<Long> one, WholeSlot<List<Long>> many, Slot<Box> none) {}
 
     @Test
     void numbers_areReadInTheClassOfTheArgument_andNullStaysNull() {
-        ann.write(new Numbers(new Slot<>(1, 7L), new Slot<>(2, List.of(7L)), new Slot<>(3, null)));
+        ann.write(new Numbers(new Slot<>(1, 7L), new WholeSlot<>(2, List.of(7L)), new Slot<>(3, null)));
         ann.update(it -> it.at("one", "content").assign(8));
         ann.update(it -> it.at("many", "content").assign(List.of(9)));
 
-        assertAgreeOn(new Numbers(new Slot<>(1, 8L), new Slot<>(2, List.of(9L)), new Slot<>(3, null)));
+        assertAgreeOn(new Numbers(new Slot<>(1, 8L), new WholeSlot<>(2, List.of(9L)), new Slot<>(3, null)));
     }
 
     record Merged<V>(@MergeAs(Kind.DOCUMENT) V content) {}
@@ -103,7 +105,7 @@ final class GenericRecordsTest extends TwoWriters {
         assertTrue(log.get(0).contains("@MergeAs(Kind.DOCUMENT)"), log::toString);
     }
 
-    record WholeTags(Slot<Set<String>> slot) {}
+    record WholeTags(WholeSlot<Set<String>> slot) {}
 
     record SetSlot<V>(int id, @MergeAs(Kind.SET) @Nullable V content) {}
 
@@ -115,10 +117,10 @@ final class GenericRecordsTest extends TwoWriters {
 
     @Test
     void setThatIsDeclaredLater_isStillRead_andMergesOnceItIsWrittenAgain() {
-        bothHave(new WholeTags(new Slot<>(1, Set.of("tea"))));
+        bothHave(new WholeTags(new WholeSlot<>(1, Set.of("tea"))));
         assertAgreeOn(Tags.of("tea"));
         ann.write(Tags.of("tea", "milk"));
-        assertAgreeOn(new WholeTags(new Slot<>(1, Set.of("tea", "milk"))));
+        assertAgreeOn(new WholeTags(new WholeSlot<>(1, Set.of("tea", "milk"))));
 
         Tags none = new Tags(new SetSlot<>(1, null));
         ann.write(none);

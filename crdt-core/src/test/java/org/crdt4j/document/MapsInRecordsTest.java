@@ -7,16 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.junit.jupiter.api.Test;
 
@@ -159,42 +155,6 @@ class MapsInRecordsTest extends TwoWriters {
 
         ann.write(new Notes(Map.of("007", "no number")));
         assertThrows(IncompatibleTypeException.class, () -> ann.read(OfNumbers.class));
-    }
-
-    record Undeclared(
-            Map<String, String> map,
-            List<String> list,
-            @MergeAs(Kind.REGISTER) List<String> intended) {}
-
-    @Test
-    void mapOrListWithoutAKind_isNamedInTheLogOnce() {
-        List<String> lines = new ArrayList<>();
-        Logger log = Logger.getLogger(Policy.class.getName());
-        Handler handler = new Handler() {
-            @Override
-            public void publish(LogRecord line) {
-                lines.add(line.getMessage());
-            }
-
-            @Override
-            public void flush() {}
-
-            @Override
-            public void close() {}
-        };
-        log.addHandler(handler);
-        try {
-            ann.write(new Undeclared(Map.of("a", "b"), List.of("c"), List.of("d")));
-            bob.write(new Undeclared(Map.of(), List.of("e"), List.of()));
-        } finally {
-            log.removeHandler(handler);
-        }
-
-        assertEquals(2, lines.size(), lines::toString);
-        assertTrue(lines.get(0).contains("Undeclared.map") && lines.get(0).contains("@MergeByKey"), lines::toString);
-        assertTrue(
-                lines.get(1).contains("Undeclared.list") && lines.get(1).contains("@MergeAs(Kind.LIST)"),
-                lines::toString);
     }
 
     @Test

@@ -21,11 +21,11 @@ class NewerCasesTest {
 
         record At(int time) implements Due {}
 
-        record ByName(Map<String, Due> it) {}
+        record ByName(@MergeAs(Kind.REGISTER) Map<String, Due> it) {}
 
-        record ByCase(Map<Due, Integer> it) {}
+        record ByCase(@MergeAs(Kind.REGISTER) Map<Due, Integer> it) {}
 
-        record Rows(List<List<Due>> it) {}
+        record Rows(@MergeAs(Kind.REGISTER) List<List<Due>> it) {}
 
         record MergedRows(@MergeAs(Kind.LIST) List<List<Due>> it) {}
 
@@ -35,9 +35,9 @@ class NewerCasesTest {
 
         record WholeSet(@MergeAs(Kind.REGISTER) Set<Due> it) {}
 
-        record Columns(Map<String, Optional<List<Due>>> it) {}
+        record Columns(@MergeAs(Kind.REGISTER) Map<String, Optional<List<Due>>> it) {}
 
-        record Sets(Map<String, Set<Due>> it) {}
+        record Sets(@MergeAs(Kind.REGISTER) Map<String, Set<Due>> it) {}
     }
 
     interface New {
@@ -45,11 +45,11 @@ class NewerCasesTest {
 
         record At(int time, int volume) implements Due {}
 
-        record ByName(Map<String, Due> it) {}
+        record ByName(@MergeAs(Kind.REGISTER) Map<String, Due> it) {}
 
-        record ByCase(Map<Due, Integer> it) {}
+        record ByCase(@MergeAs(Kind.REGISTER) Map<Due, Integer> it) {}
 
-        record Rows(List<List<Due>> it) {}
+        record Rows(@MergeAs(Kind.REGISTER) List<List<Due>> it) {}
 
         record MergedRows(@MergeAs(Kind.LIST) List<List<Due>> it) {}
 
@@ -59,9 +59,9 @@ class NewerCasesTest {
 
         record WholeSet(@MergeAs(Kind.REGISTER) Set<Due> it) {}
 
-        record Columns(Map<String, Optional<List<Due>>> it) {}
+        record Columns(@MergeAs(Kind.REGISTER) Map<String, Optional<List<Due>>> it) {}
 
-        record Sets(Map<String, Set<Due>> it) {}
+        record Sets(@MergeAs(Kind.REGISTER) Map<String, Set<Due>> it) {}
     }
 
     private static Old.Due at(int time) {

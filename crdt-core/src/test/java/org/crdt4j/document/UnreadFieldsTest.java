@@ -45,7 +45,7 @@ final class UnreadFieldsTest extends TwoWriters {
 
     @Test
     void componentOfAnotherKind_isReportedWhenItsFieldArrives_andIsKept() {
-        record Old(List<String> steps) {}
+        record Old(@MergeAs(Kind.REGISTER) List<String> steps) {}
         record New(@MergeAs(Kind.LIST) List<String> steps) {}
         bob.write(new New(List.of("paint")));
         assertReported(bob, New.class, 0);

@@ -84,11 +84,11 @@ final class MutableComponentsTest {
     record Entities(Set<Entity> all) {}
 
     record Places<C>(
-            C plain,
-            Optional<C> optional,
-            List<C> list,
-            Map<String, C> map,
-            @MergeByKey Map<String, C> keyed) {
+            @MergeAs(Kind.REGISTER) C plain,
+            @MergeAs(Kind.REGISTER) Optional<C> optional,
+            @MergeAs(Kind.REGISTER) List<C> list,
+            @MergeAs(Kind.REGISTER) Map<String, C> map,
+            @MergeByKey(valuesAs = Kind.REGISTER) Map<String, C> keyed) {
         static <C> Places<C> of(C value) {
             return new Places<>(value, Optional.of(value), List.of(value), Map.of("a", value), Map.of("a", value));
         }
@@ -112,7 +112,7 @@ final class MutableComponentsTest {
 
     record Bytes(byte[] bytes) {}
 
-    record Specific(ArrayList<String> tags) {}
+    record Specific(@MergeAs(Kind.REGISTER) ArrayList<String> tags) {}
 
     record Nested(Optional<Any> inner) {}
 
@@ -126,9 +126,9 @@ final class MutableComponentsTest {
 
     record Masks(Set<BitSet> masks) {}
 
-    record Deep(Map<String, List<Bean>> beans) {}
+    record Deep(@MergeAs(Kind.REGISTER) Map<String, List<Bean>> beans) {}
 
-    record Session(Map<String, String> attributes) {}
+    record Session(@MergeAs(Kind.REGISTER) Map<String, String> attributes) {}
 
     sealed interface Content {}
 
@@ -136,7 +136,9 @@ final class MutableComponentsTest {
 
     record Post(Content content) {}
 
-    record Copying(List<String> tags, @MergeByKey Map<String, Integer> counts) {
+    record Copying(
+            @MergeAs(Kind.REGISTER) List<String> tags,
+            @MergeByKey Map<String, Integer> counts) {
         Copying {
             tags = new ArrayList<>(tags);
             counts = new HashMap<>(counts);

@@ -49,7 +49,7 @@ final class MutableValueCostsTest {
             @MergeAs(Kind.COUNTER) int visits,
             @MergeByKey Map<Integer, Sensor> sensors,
             @MergeById("id") List<Job> jobs,
-            List<float[]> samples) {
+            @MergeAs(Kind.REGISTER) List<float[]> samples) {
 
         static Site of(int size) {
             return new Site(

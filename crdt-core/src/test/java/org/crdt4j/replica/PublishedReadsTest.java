@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.document.MergeAs;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -42,7 +43,8 @@ class PublishedReadsTest {
 
     record Settings(String theme, int limit) {}
 
-    record Basket(List<String> items) {
+    record Basket(
+            @MergeAs(org.crdt4j.document.Kind.REGISTER) List<String> items) {
         Basket {
             items = new ArrayList<>(items);
         }

@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +31,7 @@ final class RedeploymentTest {
 
         record Price(long cents, Instant since) {}
 
-        record Article(String name, List<String> tags, Price price) {}
+        record Article(String name, @MergeAs(Kind.REGISTER) List<String> tags, Price price) {}
 
         @Override
         public void accept(Path directory) {

@@ -44,7 +44,7 @@ public final class Records {
             Optional<Address> home,
             String owner,
             Integer limit,
-            Optional<List<String>> aliases) {
+            @MergeAs(Kind.REGISTER) Optional<List<String>> aliases) {
         public Job {
             Objects.requireNonNull(title); // as in Kotlin
         }
@@ -72,7 +72,7 @@ public final class Records {
             Instant start,
             Duration pause,
             Payment fee,
-            List<Integer> lanes,
+            @MergeAs(Kind.REGISTER) List<Integer> lanes,
             Set<UUID> runners,
             @MergeById("id") List<Lap> laps,
             @MergeByKey Map<Instant, Duration> splits,

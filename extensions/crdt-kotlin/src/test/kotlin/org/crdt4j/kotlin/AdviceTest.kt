@@ -10,6 +10,7 @@ import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
 import org.crdt4j.document.MergeByKey
 import org.crdt4j.document.Policy
+import org.crdt4j.error.IncompatibleTypeException
 import org.crdt4j.testing.CapturedLog
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertTrue
@@ -85,6 +86,36 @@ class AdviceTest {
             assertTrue("${value.javaClass.name}.wanted" in message && remedy in message, message)
         }
         assertTrue(document.snapshot().isEmpty())
+    }
+
+    @Test
+    fun anUndeclaredCollectionIsRefused_alsoInAClassWithoutAnInstance() {
+        data class Plain(val wanted: List<String> = emptyList())
+        data class Keyed(val wanted: MutableMap<String, Int> = mutableMapOf())
+        data class Nullable(val wanted: Set<String>? = null)
+        data class Outer(val inner: Plain? = null)
+        for (value in listOf(Plain(), Keyed(), Nullable(), Outer())) {
+            val message = assertThrows<IllegalArgumentException> { document.write(value) }.message!!
+
+            assertTrue(".wanted does not declare" in message, message)
+        }
+        document.update { it.at("wanted").assign(listOf("a")) }
+        assertEquals(Plain(listOf("a")), document.read<Plain>())
+    }
+
+    @Test
+    fun aNullableSetThatBecomesPlainIsRead_andChangedAfterItsMigration() {
+        data class First(val name: String, @MergeAs(Kind.REGISTER) val tags: Set<String>?)
+        data class Second(val name: String, val tags: Set<String>)
+        val stored = Second("a", setOf("red"))
+        document.write(First("a", setOf("red")))
+
+        assertEquals(stored, document.read<Second>())
+        assertThrows<IncompatibleTypeException> { document.write(stored.copy(tags = emptySet())) }
+        document.update { it.at("tags").removeOnly(Kind.REGISTER) }
+        document.write(stored)
+        document.update<Second> { it.copy(tags = it.tags + "blue") }
+        assertEquals(setOf("red", "blue"), document.read<Second>().tags)
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.crdt4j.codec.ClassHistory
 import org.crdt4j.codec.Codec
 import org.crdt4j.document.Field
 import org.crdt4j.document.Kind
+import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
 import org.crdt4j.document.MergeByKey
 import org.crdt4j.replica.Replica
@@ -67,7 +68,11 @@ class DocumentsTest {
 
     data class Book(val ticks: Page<Tick>, val steps: Page<Step>)
 
-    data class Specific(val names: ArrayList<String>, val sorted: SortedSet<String>, val counts: HashMap<String, Int>)
+    data class Specific(
+        @MergeAs(Kind.REGISTER) val names: ArrayList<String>,
+        @MergeAs(Kind.REGISTER) val sorted: SortedSet<String>,
+        @MergeAs(Kind.REGISTER) val counts: HashMap<String, Int>,
+    )
 
     @JvmInline
     value class Remark(val text: String?)
@@ -288,7 +293,7 @@ class DocumentsTest {
 
     @Test
     fun aChangeInPlaceIsWritten() {
-        data class Visit(val headers: MutableMap<String, String> = mutableMapOf(), val scores: IntArray = IntArray(1))
+        data class Visit(@MergeAs(Kind.REGISTER) val headers: MutableMap<String, String> = mutableMapOf(), val scores: IntArray = IntArray(1))
         dublin.doc.update<Visit> { it.apply { headers["lang"] = "ga" } }
         assertEquals(mapOf("lang" to "ga"), dublin.doc.read<Visit>().headers)
 
@@ -406,7 +411,8 @@ class DocumentsTest {
             val laws = RecordLaws.of(type.java)
             (0L until 30L).forEach(laws::check)
         }
-        assertEquals("KeepsBothEdits", assertThrows<LawViolation> { RecordLaws.of(Specific::class.java).check() }.law())
+        data class Rows(val rows: List<String>)
+        assertEquals("NoSurprises", assertThrows<LawViolation> { RecordLaws.of(Rows::class.java).check() }.law())
     }
 
     @Test

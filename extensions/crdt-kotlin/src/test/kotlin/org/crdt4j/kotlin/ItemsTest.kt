@@ -137,7 +137,7 @@ class ItemsTest {
 
     @Test
     fun theInitBlockGetsTheRealValuesOfTheOtherProperties() {
-        data class Limited(val limit: Int = 1, val extra: List<Int>? = null, @MergeById("number") val rows: List<Row> = emptyList()) {
+        data class Limited(val limit: Int = 1, @MergeAs(Kind.REGISTER) val extra: List<Int>? = null, @MergeById("number") val rows: List<Row> = emptyList()) {
             init {
                 require(extra != null || rows.size <= limit)
             }

@@ -34,7 +34,7 @@ data class Job(
     val home: Address? = null,
     val owner: String? = null,
     val limit: Int? = null,
-    val aliases: List<String>? = null,
+    @MergeAs(Kind.REGISTER) val aliases: List<String>? = null,
 )
 
 data class Settings(val theme: String = "light", val volume: Int = 5, val motto: String? = "hello")

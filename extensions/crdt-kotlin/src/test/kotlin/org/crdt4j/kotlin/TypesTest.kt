@@ -103,17 +103,19 @@ class TypesTest {
 
     data class Box<T>(val it: T)
 
+    data class WholeBox<T>(@MergeAs(Kind.REGISTER) val it: T)
+
     data class Item<K>(val id: K, val note: String = "")
 
     data class Everywhere<T : Any>(
-        val plain: T,
-        val nullable: T?,
-        val nested: Box<Box<T>>,
+        @MergeAs(Kind.REGISTER) val plain: T,
+        @MergeAs(Kind.REGISTER) val nullable: T?,
+        val nested: Box<WholeBox<T>>,
         @MergeAs(Kind.SET) val set: Set<T>,
         @MergeAs(Kind.LIST) val list: PersistentList<T>,
         @MergeAs(Kind.REGISTER) val whole: Map<String, List<T>>,
         @MergeAs(Kind.REGISTER) val pairs: List<Pair<T, Int>>,
-        @MergeByKey val values: Map<String, T>,
+        @MergeByKey(valuesAs = [Kind.REGISTER]) val values: Map<String, T>,
         val tree: Tree<T>,
     )
 
@@ -153,7 +155,7 @@ class TypesTest {
     )
 
     private fun <T : Any> everywhere(one: T, two: T) = Everywhere(
-        one, two, Box(Box(one)), setOf(one, two), persistentListOf(two, one), mapOf("a" to listOf(one)), listOf(two to 2), mapOf("b" to two),
+        one, two, Box(WholeBox(one)), setOf(one, two), persistentListOf(two, one), mapOf("a" to listOf(one)), listOf(two to 2), mapOf("b" to two),
         Tree.Fork(persistentListOf(Tree.Empty, Tree.Leaf(one, Address("Cork")), Tree.Fork(persistentListOf(Tree.Leaf(two))))),
     )
 
@@ -309,7 +311,7 @@ class TypesTest {
         assertTrue("WithArray.wanted" in message && "Declare a List" in message, message)
     }
 
-    data class Tagged(val id: Uuid, val payment: Payment, val tags: PersistentSet<String>)
+    data class Tagged(val id: Uuid, val payment: Payment, @MergeAs(Kind.REGISTER) val tags: PersistentSet<String>)
 
     @Test
     fun aRegisteredClassKeepsItsForm() {
@@ -406,7 +408,7 @@ class TypesTest {
 
     data class WithFile(val wanted: File? = null)
 
-    data class WithRegex(val wanted: List<Regex> = emptyList())
+    data class WithRegex(@MergeAs(Kind.REGISTER) val wanted: List<Regex> = emptyList())
 
     data class WithFunction(@MergeByKey val wanted: Map<String, () -> Unit> = emptyMap())
 
@@ -416,7 +418,7 @@ class TypesTest {
 
     data class WithTwoOfOneName(val wanted: Twice? = null)
 
-    data class WithSpecificList(val wanted: ArrayList<Uuid>? = null)
+    data class WithSpecificList(@MergeAs(Kind.REGISTER) val wanted: ArrayList<Uuid>? = null)
 
     data class WithSealedKey(@MergeByKey val wanted: Map<Payment, Int> = emptyMap())
 

@@ -48,17 +48,31 @@ final class RecordLawsTest {
         }
     }
 
-    record Notes(String title, Set<Integer> tags, List<String> lines) {}
+    record Cover(int width, int height) {}
+
+    record Slot<T>(T content) {}
+
+    record Notes(String title, Set<Integer> tags, Slot<Cover> slot) {}
 
     @Test
-    void listWithoutAnAnnotation_losesAnEdit() {
-        LawViolation violation = violationOf(RecordLaws.of(Notes.class));
+    void listWithoutAnAnnotation_isRefused() {
+        record Undeclared(List<String> lines) {}
+
+        String message = violationOf(RecordLaws.of(Undeclared.class)).getMessage();
+
+        assertTrue(message.contains("Undeclared.lines does not declare"), message);
+    }
+
+    @Test
+    void registeredRecordAsATypeArgument_losesAnEdit() {
+        RecordLaws laws = RecordLaws.of(Notes.class)
+                .codec(Codec.builder().register(Cover.class, 100).build());
+        LawViolation violation = violationOf(laws);
 
         assertEquals("KeepsBothEdits", violation.law());
-        assertTrue(violation.toString().contains("both replicas have {title=, tags=[], lines=["), violation::toString);
-        assertTrue(violation.toString().contains("at replica 2, lines "), violation::toString);
-        assertEquals(
-                violation.getMessage(), violationOf(RecordLaws.of(Notes.class)).getMessage());
+        assertTrue(violation.toString().contains("both replicas have {title=, tags=[], slot={"), violation::toString);
+        assertTrue(violation.toString().contains("at replica 2, slot"), violation::toString);
+        assertEquals(violation.getMessage(), violationOf(laws).getMessage());
     }
 
     record Span(int id, int from, int to) {
