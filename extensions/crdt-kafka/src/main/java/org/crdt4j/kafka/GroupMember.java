@@ -36,4 +36,9 @@ final class GroupMember {
     boolean hasLostItsThread() {
         return thread.hasEnded();
     }
+
+    /** Returns whether the lost thread is that of the classic protocol, whose consumer can still tell why it has ended. */
+    boolean hasLostItsHeartbeats() {
+        return isClassic && thread.hasEnded();
+    }
 }

@@ -130,8 +130,9 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets the partitioning key. Objects with equal keys are on the same shard, so one update can change them together. Stored
-     * objects read as empty if it is added or changed later, so that needs a {@linkplain KafkaObjects#copyTo copy}. By default the key is the whole name.
+     * Sets the partitioning key. Objects with equal keys are on the same shard, so one update can change them together. The topics
+     * keep the names of up to 100 objects, and {@link #open} refuses a function that puts one of them into another shard. So adding or changing
+     * the function needs a {@linkplain KafkaObjects#copyTo copy}. By default the key is the whole name.
      *
      * <pre>{@code
      * builder.together(object -> object.split("/")[1]); // "order/17/items" and "order/17/total"
@@ -225,7 +226,8 @@ public final class KafkaObjectsBuilder {
 
     /**
      * Accepts new topics that can lose confirmed changes when a broker fails: those with one replica in a cluster of several brokers, with
-     * {@code min.insync.replicas=1} or with unclean elections. Such topics are always accepted, with a warning, once they have been used.
+     * {@code min.insync.replicas=1} or with unclean elections. It also accepts a limited {@code retention.ms} of the topic of changes.
+     * Such topics are always accepted, with a warning, once they have been used.
      *
      * <p>If a managed service refuses {@code min.insync.replicas} and {@code unclean.leader.election.enable}, {@code open} creates the
      * topics with the values of the service.
@@ -298,7 +300,8 @@ public final class KafkaObjectsBuilder {
      * Creates missing topics and starts the instance.
      *
      * @return the objects
-     * @throws KafkaObjectsException if no broker answers in time, a right is missing, or the topics would lose data; the message says what to do
+     * @throws KafkaObjectsException if no broker answers in time, a right is missing, the topics would lose data, or they were written
+     *     with another {@link #together}; the message says what to do
      * @throws org.crdt4j.error.IncompatibleTypeException if the registered classes conflict with those of a version that has used the topics
      * @throws IllegalStateException if kafka-clients is older than 4.1
      */

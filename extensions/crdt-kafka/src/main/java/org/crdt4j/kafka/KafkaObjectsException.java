@@ -13,7 +13,10 @@ public final class KafkaObjectsException extends RuntimeException {
         /** No broker answers in time, or a property of the client is invalid. */
         UNREACHABLE,
 
-        /** A topic lacks partitions or has settings with which data would be lost, this process lacks a right, or a reader shares its group. */
+        /**
+         * A topic lacks partitions, has settings with which data would be lost, or was written with another {@code together}. Or this process
+         * lacks a right, a reader shares its group, or a reader has met another topic than the one that it has counted.
+         */
         WRONG_TOPIC,
 
         /** Changes were deleted from the topic before any states covered them, a copy of the topics is incomplete, or a reader lacks records. */

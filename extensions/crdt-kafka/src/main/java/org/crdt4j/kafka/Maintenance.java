@@ -22,6 +22,7 @@ final class Maintenance implements Runnable {
     private final Shards shards;
     private final BundleWriter writer;
     private final Reloads reloads;
+    private final SampleNames samples;
     private final Warnings warnings;
     private final Runnable closeIdleClients;
     private final boolean hadEarlierProcess;
@@ -40,6 +41,7 @@ final class Maintenance implements Runnable {
             Shards shards,
             BundleWriter writer,
             Reloads reloads,
+            SampleNames samples,
             Runnable closeIdleClients,
             boolean hadEarlierProcess,
             Warnings warnings) {
@@ -48,6 +50,7 @@ final class Maintenance implements Runnable {
         this.shards = shards;
         this.writer = writer;
         this.reloads = reloads;
+        this.samples = samples;
         this.closeIdleClients = closeIdleClients;
     }
 
@@ -105,7 +108,13 @@ final class Maintenance implements Runnable {
             expiredAt = System.nanoTime();
             shards.forEachOpen(shard -> attempt("changes cannot be checked", shard.outbox()::checkForLostChanges));
             shards.forEachWritable(shard -> attempt("what has expired cannot be removed", shard.replica::expire));
+            attempt("sample names cannot be stored", this::storeSamples);
         }
+    }
+
+    private void storeSamples() {
+        shards.forEachWritable(samples::collect);
+        samples.send();
     }
 
     private void forget() {

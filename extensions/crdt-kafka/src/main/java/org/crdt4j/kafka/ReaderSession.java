@@ -18,6 +18,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.op.SourcePartition;
 import org.crdt4j.replica.ReplicatedOperations;
@@ -101,6 +102,20 @@ final class ReaderSession<T, O> {
         return isInterrupted || member.hasLostItsThread();
     }
 
+    /** Returns the refusal of the brokers that has ended the heartbeats of a broken consumer, such as a failed authentication, or null. */
+    @Nullable
+    ApiException refusalOfHeartbeats() {
+        try {
+            if (!isInterrupted && member.hasLostItsHeartbeats()) {
+                isInterrupted = true;
+                consumer.poll(Duration.ZERO); // it throws the cause; the next session reads its records again
+            }
+            return null;
+        } catch (RuntimeException cause) {
+            return cause instanceof ApiException refusal ? refusal : null;
+        }
+    }
+
     /** Fetches and counts once, and returns whether there were any records. */
     boolean read(
             Duration timeout,
@@ -108,8 +123,9 @@ final class ReaderSession<T, O> {
         ConsumerRecords<byte[], byte[]> records = fetch(timeout);
         if (!partitions.isEmpty()) {
             checks.run();
+            identity.check(!records.isEmpty());
         }
-        /* The group is checked before this reader commits, and the topic even if a partition cannot go on. */
+        /* The group is checked before this reader commits, and the ID is noted even if a partition cannot go on. */
         Exception failure = attempt(watch::check, null);
         Map<TopicPartition, OffsetAndMetadata> ends = Clients.nextOffsets(records);
         for (CountedPartition<T, O> each : List.copyOf(partitions.values())) {
@@ -117,9 +133,8 @@ final class ReaderSession<T, O> {
             failure = attempt(() -> each.afterFetch(records.records(each.log), ends.get(each.log), changeOf), failure);
         }
         last = null;
-        if (!partitions.isEmpty()) {
-            failure = attempt(
-                    () -> identity.check(partitions.values().stream().anyMatch(CountedPartition::hasBegun)), failure);
+        if (partitions.values().stream().anyMatch(CountedPartition::hasBegun)) {
+            failure = attempt(identity::noteId, failure);
         }
         if (failure != null) {
             ReaderSession.<RuntimeException>rethrow(failure);

@@ -45,7 +45,7 @@ final class SettingsCheck {
 
     private void checkNames(int partition, Replica replica) {
         List<String> misplaced = ReplicaHost.of(replica).housekeeping().names().stream()
-                .filter(name -> !belongsTo(partition, name))
+                .filter(name -> !layout.belongsTo(partition, name))
                 .toList();
         if (!misplaced.isEmpty()) {
             LOGGER.log(
@@ -53,15 +53,7 @@ final class SettingsCheck {
                     "shard " + partition + " of '" + layout.name() + "' has " + misplaced.size()
                             + " objects that belong to other shards, such as '" + misplaced.get(0)
                             + "', so they read as empty here. They were written with another together(...)."
-                            + " Go back to that function; to change it, copy the objects to new topics with copyTo");
-        }
-    }
-
-    private boolean belongsTo(int partition, String name) {
-        try {
-            return layout.partitionOf(name) == partition;
-        } catch (RuntimeException unexpectedName) { // by the application's function
-            return false;
+                            + " If you need them, copy the objects to new topics with copyTo");
         }
     }
 }

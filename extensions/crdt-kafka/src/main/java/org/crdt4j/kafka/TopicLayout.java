@@ -40,6 +40,15 @@ record TopicLayout(String name, int shards, UnaryOperator<String> together, Dura
         return Math.floorMod(hash ^ hash >>> 16, shards);
     }
 
+    /** Returns whether this layout puts an object into a partition. */
+    boolean belongsTo(int partition, String object) {
+        try {
+            return partitionOf(object) == partition;
+        } catch (RuntimeException unexpectedName) { // by the application's function
+            return false;
+        }
+    }
+
     /** Returns a stable hash of an instance name. */
     static long hashOf(String instance) {
         try {

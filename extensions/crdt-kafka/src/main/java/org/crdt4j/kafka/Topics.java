@@ -69,7 +69,7 @@ final class Topics {
      *
      * @param retention how long the brokers keep changes; empty if that is unlimited
      * @param topicIds see {@link TopicLayout#topicIds}
-     * @param weaknesses why the failure of one broker could lose confirmed changes, each with the remedy
+     * @param weaknesses why the failure of one broker or the retention could lose confirmed changes, each with the remedy
      */
     record Found(Optional<Duration> retention, long topicIds, List<String> weaknesses) {}
 
@@ -290,6 +290,11 @@ final class Topics {
                 require(topic, settings, "retention.ms", FOREVER);
             } else {
                 retention = Long.parseLong(value(settings, "retention.ms", FOREVER));
+                if (retention >= 0) {
+                    weaknesses.add("the topic " + topic
+                            + " loses confirmed changes if no instance runs within its retention.ms=" + retention
+                            + ": set retention.ms=-1");
+                }
             }
             if (Long.parseLong(value(settings, "max.message.bytes", "" + Integer.MAX_VALUE))
                     < Bundle.MAX_BYTES + 10_000) {

@@ -51,6 +51,7 @@ final class MishapsTest {
                         new NewTopic(name + ".changes", 1, (short) 1).configs(Map.of("retention.ms", "604800000"))))
                 .all()
                 .get();
+        builder("a").acceptWeakTopics().open().close();
     }
 
     private void deleteChangesBefore(long offset) throws Exception {
@@ -214,7 +215,7 @@ final class MishapsTest {
     }
 
     @Test
-    void changedTogether_isAnErrorInTheLog_andACopyMovesTheObjects() {
+    void changedTogetherOfTopicsWithoutSamples_isAnErrorInTheLog_andACopyMovesTheObjects() throws Exception {
         UnaryOperator<String> order = object -> object.substring(0, object.indexOf('/'));
         List<String> totals =
                 IntStream.range(0, 20).mapToObj(id -> id + "/total").toList();
@@ -229,6 +230,12 @@ final class MishapsTest {
                 a.counter("no slash").increment();
             }
             assertEquals(List.of(), log.lines());
+            try (Clients clients = SharedBroker.clients();
+                    Producer<byte[], byte[]> producer = clients.producer()) {
+                var noSamples = new ProducerRecord<byte[], byte[]>(name + ".states", 0, null, new byte[] {1});
+                noSamples.headers().add("samples", new byte[0]);
+                clients.write(producer, noSamples);
+            }
             try (KafkaObjects a = builder("a").shards(2).together(order).open()) {
                 assertEquals(
                         21,

@@ -164,6 +164,42 @@ final class ReaderGroupTest {
     }
 
     @Test
+    void secondStart_isReportedOnce_whenTheObjectsMeet() {
+        var earlier = Replica.builder("earlier").open();
+        sell(first, 10);
+        readers.open(topic, earlier.operations("started twice", OpPnCounter.type()));
+        readers.pollFor(20);
+        readers.closeAll();
+        first.first = 10;
+        first.committed = null; // the group has expired
+        sell(first, 2);
+        readers.open(topic, counter("started twice")); // before its node is started
+        assertEquals("", readers.pollFor(20));
+
+        earlier.deltasSince(replica.version()).forEach(replica::receive);
+
+        String report = readers.pollFor(1);
+        assertTrue(report.startsWith("DATA_MISSING") && report.contains("at the offsets 0 and 10"), report);
+        sell(first, 1);
+        assertEquals("", readers.pollFor(20));
+        assertEquals(13, counter("started twice").position(first.source()));
+    }
+
+    @Test
+    void recordsThatExpireWithTheGroup_areMissed_althoughNothingWasCountedYet() {
+        readers.open(topic, counter("idle"));
+        readers.pollFor(5);
+        readers.closeAll();
+        sell(first, 10);
+        first.first = 10;
+        first.committed = null;
+
+        readers.open(topic, counter("idle"));
+
+        assertTrue(readers.pollFor(60).contains("Kafka has deleted the records before 10"));
+    }
+
+    @Test
     void nodeThatStartsAfterTheFirstPoll_leavesThePartitionsToOthersWhileItWaits() {
         readers.open(topic, counter("late"));
         readers.pollFor(1);

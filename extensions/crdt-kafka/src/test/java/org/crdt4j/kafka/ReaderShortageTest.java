@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,6 +18,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.crdt4j.kafka.Faults.Step;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.replica.Replica;
@@ -109,6 +111,32 @@ final class ReaderShortageTest {
         assertThrows(NoClassDefFoundError.class, () -> poll(reader, () -> {}));
         assertEquals(
                 Optional.of("polling failed with java.lang.NoClassDefFoundError: planted"), reader.threadFailure());
+    }
+
+    @Test
+    void failedAuthenticationThatEndsTheHeartbeats_isThrown_andBlamesNoHeap() throws Exception {
+        var guarded = replica.operations("guarded", OpPnCounter.type());
+        var reader = topic.reader(() -> topic.new Member(), SimulatedTopic.NAME, guarded, nanos::get);
+        Semaphore end = new Semaphore(0);
+        Thread heartbeats = new Thread(end::acquireUninterruptibly, ClientThread.OF_HEARTBEATS + " | tills");
+        heartbeats.start();
+        poll(reader, () -> {});
+        end.release();
+        heartbeats.join();
+        topic.afterFetch = () -> {
+            topic.afterFetch = () -> {};
+            throw new SaslAuthenticationException("the password has expired");
+        };
+        SimulatedReaders.sell(topic.partitions.get(0), 1);
+
+        try (Logged log = new Logged("the reader of sales for 'guarded'")) {
+            assertThrows(SaslAuthenticationException.class, () -> poll(reader, () -> {}));
+            assertEquals(List.of(), log.lines());
+        }
+        for (int round = 0; round < 20; round++) {
+            poll(reader, () -> {});
+        }
+        assertEquals(1L, guarded.value());
     }
 
     @Test

@@ -34,41 +34,51 @@ final class ReaderTopicTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"sales", "sales in Europe"})
-    void topicThatIsCreatedAgainUnderARunningReader_isNamedOnce_andANewNameCountsIt(String name) {
+    void topicThatIsCreatedAgainUnderARunningReader_isRefusedBeforeItCounts_andANewNameCountsIt(String name) {
         var sold = counter("again " + name);
         sell(partition, 10);
         readers.open(topic, name, sold);
-        readers.pollFor(20);
-        try (Logged log = new Logged("'" + sold.name() + "'")) {
-            topic.createAgain();
-            sell(partition, 10);
-            assertEquals("", readers.pollFor(300));
-            assertEquals(1, log.lines().size());
-            String line = log.lines().get(0);
-            assertTrue(line.startsWith("WARNING the topic sales has the ID " + topic.id), line);
-            assertTrue(line.contains("open(properties, \"sales\", newName, object)"), line);
-            assertEquals(name.equals("sales"), line.contains("open(properties, \"sales\", \"sales\", object)"), line);
+        readers.pollFor(21);
+        topic.createAgain();
+        sell(partition, 14);
 
-            readers.closeAll();
-            partition.committed = null; // a new group
-            readers.open(topic, "second sales", sold);
-            assertEquals("", readers.pollFor(60));
-            assertEquals(20L, sold.value());
-            assertEquals(1, log.lines().size());
-        }
+        String refusal = readers.pollFor(300);
+
+        assertTrue(refusal.startsWith("WRONG_TOPIC: the topic sales has the ID " + topic.id), refusal);
+        assertTrue(refusal.contains("open(properties, \"sales\", newLogName, object)"), refusal);
+        assertEquals(10L, sold.value());
+        readers.closeAll();
+        partition.committed = null; // a new group
+        readers.open(topic, "second sales", sold);
+        assertEquals("", readers.pollFor(60));
+        assertEquals(24L, sold.value());
     }
 
-    @Test
-    void copyWithTheSameOffsets_isCountedFurther() {
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2, -1})
+    void copyWithTheSameOffsets_isCountedFurtherByAllReaders_onceOneHasAcceptedIt(long bits) {
+        Uuid original = topic.id;
         sell(partition, 10);
         readers.open(topic, counter("copied"));
         readers.pollFor(20);
         readers.closeAll();
-        topic.id = new Uuid(2, 2);
+        topic.id = new Uuid(2, bits);
         sell(partition, 5);
-        readers.open(topic, counter("copied"));
+        var reader = readers.open(topic, counter("copied"));
+        reader.acceptCopy(new Uuid(3, 3).toString());
+        assertTrue(readers.pollFor(20).contains("acceptCopy(\"" + topic.id + "\")"));
+        assertEquals(10L, counter("copied").value());
+
+        reader.acceptCopy(topic.id.toString());
         assertEquals("", readers.pollFor(20));
-        assertEquals(15L, counter("copied").value());
+        readers.closeAll();
+        sell(partition, 1);
+        readers.open(topic, counter("copied"));
+
+        assertEquals("", readers.pollFor(20));
+        assertEquals(16L, counter("copied").value());
+        topic.id = original;
+        assertTrue(readers.pollFor(20).startsWith("WRONG_TOPIC"));
     }
 
     @Test
@@ -86,22 +96,19 @@ final class ReaderTopicTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void twoRegions_countIntoOneCounterUnderTwoNames_andAreWarnedUnderOne(boolean hasNames) {
+    void twoRegions_countIntoOneCounterUnderTwoNames_andAreRefusedUnderOne(boolean hasNames) {
         String name = "regions " + hasNames;
         SimulatedTopic abroad = new SimulatedTopic(new Random(2), 0);
         abroad.id = new Uuid(2, 2);
         Replica there = Replica.builder("there").open();
         sell(partition, 10);
         sell(abroad.partitions.get(0), 7);
-        try (Logged log = new Logged("'" + name + "' has counted another topic")) {
-            readers.open(topic, hasNames ? "sales in Europe" : "sales", counter(name));
-            readers.open(abroad, hasNames ? "sales in Asia" : "sales", there.operations(name, OpPnCounter.type()));
-            readers.pollFor(20);
-            there.deltasSince(replica.version()).forEach(replica::receive);
-            replica.deltasSince(there.version()).forEach(there::receive);
-            readers.pollFor(1);
-            assertEquals(hasNames ? 0 : 1, log.lines().size());
-        }
+        readers.open(topic, hasNames ? "sales in Europe" : "sales", counter(name));
+        readers.open(abroad, hasNames ? "sales in Asia" : "sales", there.operations(name, OpPnCounter.type()));
+        readers.pollFor(20);
+        there.deltasSince(replica.version()).forEach(replica::receive);
+        replica.deltasSince(there.version()).forEach(there::receive);
+        assertEquals(!hasNames, readers.pollFor(1).contains("has counted another topic"));
         if (hasNames) {
             assertEquals(17L, counter(name).value());
             assertEquals(17L, there.operations(name, OpPnCounter.type()).value());

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
@@ -56,6 +57,49 @@ final class RefusalsTest {
     void statesThatExpire() throws Exception {
         create(".states", 4, Map.of("retention.ms", "604800000"));
         assertRefused(Reason.WRONG_TOPIC, "set retention.ms=-1", builder());
+    }
+
+    @Test
+    void newChangesThatExpire_unlessTheyAreAccepted() throws Exception {
+        create(".changes", 4, Map.of("retention.ms", "604800000"));
+        assertRefused(Reason.WRONG_TOPIC, "set retention.ms=-1, or take the risk with acceptWeakTopics()", builder());
+        builder().acceptWeakTopics().open().close();
+        builder().open().close();
+    }
+
+    @Test
+    void anotherTogether_alsoAfterANewSnapshot_butNotOneForNewNames() throws Exception {
+        try (KafkaObjects objects = builder().open()) {
+            IntStream.range(0, 20)
+                    .forEach(order -> objects.counter(order + "/total").increment());
+        }
+        KafkaObjectsBuilder byOrder = builder().together(object -> object.split("/", -1)[0]);
+        assertRefused(Reason.WRONG_TOPIC, "Go back to the earlier function", byOrder);
+
+        try (KafkaObjects objects = builder()
+                .together(object -> object.startsWith("cart/") ? "carts" : object)
+                .open()) {
+            assertTrue(objects.engine().stateWriter.write(0).base() > 0);
+        }
+
+        assertRefused(Reason.WRONG_TOPIC, "Go back to the earlier function", byOrder);
+    }
+
+    @Test
+    void closeAfterADisplacementWithUnconfirmedChanges() {
+        KafkaObjects first = builder().shards(1).open();
+        first.confirm(() -> first.counter("orders").increment()).join();
+        try (KafkaObjects second = builder().shards(1).open()) {
+            first.engine().shards.all().get(0).inbox.paused(() -> {
+                assertEquals(1, second.counter("orders").value());
+                first.counter("orders").increment();
+                return true;
+            });
+
+            assertEquals(
+                    Reason.DISPLACED,
+                    assertThrows(KafkaObjectsException.class, first::close).reason());
+        }
     }
 
     @Test

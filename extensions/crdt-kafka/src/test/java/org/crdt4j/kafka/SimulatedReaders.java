@@ -23,8 +23,10 @@ final class SimulatedReaders {
         }
     }
 
-    void open(SimulatedTopic topic, ReplicatedOperations<OpPnCounter, OpPnCounter.Add, ?> object) {
+    TopicReader<OpPnCounter, OpPnCounter.Add> open(
+            SimulatedTopic topic, ReplicatedOperations<OpPnCounter, OpPnCounter.Add, ?> object) {
         open(topic, SimulatedTopic.NAME, object);
+        return open.get(open.size() - 1);
     }
 
     void open(SimulatedTopic topic, String log, ReplicatedOperations<OpPnCounter, OpPnCounter.Add, ?> object) {

@@ -187,7 +187,7 @@ final class TopicReaderOnBrokerTest {
     }
 
     @Test
-    void topicThatWasCreatedAgain_isNamedWithItsId_andBothWaysOnEndTheWarning() throws Exception {
+    void topicThatWasCreatedAgain_isRefusedWithItsId_andBothWaysOnWork() throws Exception {
         create("delete");
         sell(10);
         try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader = open()) {
@@ -204,19 +204,17 @@ final class TopicReaderOnBrokerTest {
                 .topicId(topic)
                 .get();
         sell(12);
-        try (Logged log = new Logged("the topic " + topic + " has the ID " + id)) {
-            try (var asACopy = TopicReader.open(kafka, topic, topic, sold)) {
-                readUpTo(asACopy, 6);
-            }
-            assertEquals(List.of(), log.lines());
-            try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader = open()) {
-                pollUntil(reader, () -> !log.lines().isEmpty() && sold.value().equals(12L));
-            }
-            kafka.put("group.id", topic + " again");
-            try (var renamed = TopicReader.open(kafka, topic, "second", sold)) {
-                pollUntil(renamed, () -> sold.value().equals(24L));
-            }
-            assertEquals(1, log.lines().size());
+        try (var reader = TopicReader.open(kafka, topic, topic, sold)) {
+            var refusal = assertThrows(
+                    KafkaObjectsException.class,
+                    () -> pollUntil(reader, () -> !sold.value().equals(10L)));
+            assertTrue(refusal.getMessage().contains("has the ID " + id), refusal.getMessage());
+            reader.acceptCopy(id.toString());
+            pollUntil(reader, () -> sold.value().equals(12L));
+        }
+        kafka.put("group.id", topic + " again");
+        try (var renamed = TopicReader.open(kafka, topic, "second", sold)) {
+            pollUntil(renamed, () -> sold.value().equals(24L));
         }
     }
 

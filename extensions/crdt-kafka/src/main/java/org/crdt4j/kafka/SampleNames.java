@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.crdt4j.kafka.KafkaObjectsException.Reason;
+
+/**
+ * The names of some stored objects with their shards. A function cannot be stored, so these show whether an instance has another
+ * {@code together} than the one that wrote the topics. Thread-safe.
+ *
+ * <p>They are the newest record with their header among the states of one partition. Such a record has no key, so earlier releases skip it.
+ * It needs no transaction: if two instances replace it at once, the samples of either are right.
+ */
+final class SampleNames {
+
+    private static final int PARTITION = 0;
+    private static final String HEADER = "samples";
+    private static final int FORMAT = 1;
+    private static final int MOST_NAMES = 100;
+
+    /* So the record stays far below the size of a message. */
+    private static final int LONGEST_NAME = 1_000;
+
+    private final Clients clients;
+    private final TopicLayout layout;
+    private final RenewedClient<Producer<byte[], byte[]>> producers;
+
+    /* guarded by this */
+    private final Map<String, Integer> shards;
+
+    /* how many of the samples the topic is known to have */
+    private volatile int stored;
+
+    private volatile boolean isSending;
+
+    /** Reads the samples, and refuses a function that puts one of them into another shard. */
+    SampleNames(Clients clients, TopicLayout layout, RenewedClient<Producer<byte[], byte[]>> producers) {
+        this.clients = clients;
+        this.layout = layout;
+        this.producers = producers;
+        shards = read();
+        stored = shards.size();
+        shards.forEach((name, shard) -> {
+            if (!layout.belongsTo(shard, name)) {
+                throw new KafkaObjectsException(
+                        Reason.WRONG_TOPIC,
+                        "the topics of '" + layout.name()
+                                + "' were written with another together(...), so their objects would read as empty: '"
+                                + name + "' is stored in shard " + shard + ", and this function does not put it there."
+                                + " Go back to the earlier function. To change it, copy the objects to new topics with copyTo");
+            }
+        });
+    }
+
+    /** Takes names of a shard while there is room. Objects that an earlier function has left there are no samples. */
+    void collect(Shard shard) {
+        if (layout.shards() > 1 && size() < MOST_NAMES) {
+            shard.replica.names().stream()
+                    .filter(name -> name.length() <= LONGEST_NAME && layout.belongsTo(shard.partition, name))
+                    .limit(MOST_NAMES)
+                    .forEach(name -> add(name, shard.partition));
+        }
+    }
+
+    /** Sends new samples without waiting. If that fails, the next call sends them again. */
+    void send() {
+        int count = size();
+        if (count > stored && !isSending) {
+            Producer<byte[], byte[]> producer = producers.get();
+            isSending = true;
+            try {
+                var unused = producer.send(record(), (metadata, failure) -> {
+                    stored = failure == null ? count : stored;
+                    isSending = false;
+                });
+            } catch (RuntimeException | Error failure) { // the buffer of the producer may have half of the record
+                producers.interrupted(producer);
+                isSending = false;
+                throw failure;
+            }
+        }
+    }
+
+    /** Writes new samples, and waits until the topic has them. */
+    void write() {
+        if (size() > stored) {
+            clients.write(producers, record());
+        }
+    }
+
+    /** Returns the record that has to be written with new states, since a new base deletes the earlier records. */
+    Optional<ProducerRecord<byte[], byte[]>> dueWithStates(int partition) {
+        if (partition != PARTITION) {
+            return Optional.empty();
+        } else if (size() < MOST_NAMES) {
+            read().forEach(this::add);
+        }
+        return size() == 0 ? Optional.empty() : Optional.of(record());
+    }
+
+    private synchronized int size() {
+        return shards.size();
+    }
+
+    private synchronized void add(String name, int shard) {
+        if (shards.size() < MOST_NAMES) {
+            shards.putIfAbsent(name, shard);
+        }
+    }
+
+    private synchronized ProducerRecord<byte[], byte[]> record() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
+            out.writeByte(FORMAT);
+            for (Map.Entry<String, Integer> sample : shards.entrySet()) {
+                out.writeUTF(sample.getKey());
+                out.writeInt(sample.getValue());
+            }
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        var record = new ProducerRecord<byte[], byte[]>(layout.states(), PARTITION, null, bytes.toByteArray());
+        record.headers().add(HEADER, new byte[0]);
+        return record;
+    }
+
+    private Map<String, Integer> read() {
+        Map<String, Integer> found = new LinkedHashMap<>();
+        byte[] bytes = layout.shards() == 1
+                ? null
+                : clients.reading(reader -> new LogReader(reader, layout, PARTITION)
+                        .newestState(record ->
+                                record.key() == null && record.headers().lastHeader(HEADER) != null));
+        if (bytes != null) {
+            try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+                boolean isKnownFormat = in.read() == FORMAT;
+                while (isKnownFormat && in.available() > 0) {
+                    found.put(in.readUTF(), in.readInt());
+                }
+            } catch (IOException foreign) { // another program has used the header, and its records are skipped
+                found.clear();
+            }
+        }
+        return found;
+    }
+}
