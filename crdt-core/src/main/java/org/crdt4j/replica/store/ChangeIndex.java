@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -262,6 +263,18 @@ public final class ChangeIndex {
     public long last(ReplicaId origin) {
         OriginEvents line = find(origin);
         return line == null ? 0 : line.last();
+    }
+
+    /** Passes on the latest event of an origin on each readable object, in ascending order, as far as it is above a number. */
+    void forEachLatestAbove(ReplicaId origin, long number, LongConsumer action) {
+        OriginEvents line = find(origin);
+        if (line != null) {
+            line.forEachAbove(number, entry -> {
+                if (entry.isReadable()) {
+                    action.accept(line.latest(entry));
+                }
+            });
+        }
     }
 
     /** Returns a hash of the latest events of an origin on all objects, as far as they are above a number. */

@@ -6,7 +6,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.OnDemand;
@@ -53,6 +56,19 @@ public final class EventsBeyond {
         return inRows.isEmpty()
                 && received.gaps().isEmpty()
                 && received.emptiedBy().isEmpty();
+    }
+
+    /** Returns the events that are the latest of their origin on an object, and have only come in rows of incomplete answers. */
+    public CausalContext latestInRows() {
+        MutableCausalContext latest = new MutableCausalContext();
+        for (ReplicaId origin : new TreeSet<>(inRows)) {
+            index.forEachLatestAbove(origin, received.contiguous(origin), event -> {
+                if (!received.covers(origin, event)) {
+                    latest.add(origin, event);
+                }
+            });
+        }
+        return latest.snapshot();
     }
 
     /** Returns the short version, raised so that it covers all that is reflected on the objects of some items. */

@@ -53,7 +53,7 @@ final class DigestReceiver {
     Reaction onPull(Message.Pull pull) {
         claims.check(pull.version());
         VersionVector theirs = claims.seenBy(pull.version());
-        var complete = new Message.Pull(theirs, pull.scan(), pull.beyond());
+        var complete = new Message.Pull(theirs, pull.scan(), pull.beyond(), pull.wantsRows());
         return compared(introductions.onPull(pull, () -> replies.answer(complete)), theirs);
     }
 
