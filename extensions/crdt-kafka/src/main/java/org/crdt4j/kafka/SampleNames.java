@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
@@ -136,21 +138,23 @@ final class SampleNames {
 
     private Map<String, Integer> read() {
         Map<String, Integer> found = new LinkedHashMap<>();
-        byte[] bytes = layout.shards() == 1
-                ? null
-                : clients.reading(reader -> new LogReader(reader, layout, PARTITION)
-                        .newestState(record ->
-                                record.key() == null && record.headers().lastHeader(HEADER) != null));
-        if (bytes != null) {
-            try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
-                boolean isKnownFormat = in.read() == FORMAT;
-                while (isKnownFormat && in.available() > 0) {
-                    found.put(in.readUTF(), in.readInt());
-                }
-            } catch (IOException foreign) { // another program has used the header, and its records are skipped
-                found.clear();
+        if (layout.shards() == 1) {
+            return found;
+        }
+        byte[] bytes = clients.reading(reader -> Objects.requireNonNullElse(
+                new LogReader(reader, layout, PARTITION).newestState(SampleNames::hasSamples), new byte[0]));
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+            boolean isKnownFormat = in.read() == FORMAT;
+            while (isKnownFormat && in.available() > 0) {
+                found.put(in.readUTF(), in.readInt());
             }
+        } catch (IOException foreign) { // another program has used the header, and its records are skipped
+            found.clear();
         }
         return found;
+    }
+
+    private static boolean hasSamples(ConsumerRecord<byte[], byte[]> record) {
+        return record.key() == null && record.headers().lastHeader(HEADER) != null;
     }
 }

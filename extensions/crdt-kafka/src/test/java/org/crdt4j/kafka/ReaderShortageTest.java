@@ -120,7 +120,8 @@ final class ReaderShortageTest {
         Semaphore end = new Semaphore(0);
         Thread heartbeats = new Thread(end::acquireUninterruptibly, ClientThread.OF_HEARTBEATS + " | tills");
         heartbeats.start();
-        poll(reader, () -> {});
+        poll(reader, () -> {}); // it joins the group
+        poll(reader, () -> {}); // it moves to the first offsets
         end.release();
         heartbeats.join();
         topic.afterFetch = () -> {
