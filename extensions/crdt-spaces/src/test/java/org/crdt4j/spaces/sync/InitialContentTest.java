@@ -87,6 +87,34 @@ final class InitialContentTest {
         tx.register("added").assign("later");
     }
 
+    @Test
+    void contentThatAServerHasStoredStaysBesideThatOfARestoredDatabase() {
+        MemoryStore backup = Devices.backup(database);
+        Device ann = devices.device("ann", server);
+        ann.space("s").initialize(tx -> tx.<String, String>map("folders").put("first", "Inbox"));
+        ann.synced("s");
+        Device bob = devices.device("bob", server);
+        bob.synced("s");
+        bob.goOffline("s");
+        bob.space("s").<String, String>map("folderOfTask").put("rent", "first");
+        ann.goOffline("s");
+
+        Server restored = devices.server(backup);
+        Space office = restored.space("s");
+        Processes.stored(
+                office,
+                () -> office.initialize(tx -> tx.<String, String>map("folders").put("second", "Inbox")));
+        for (Device device : List.of(ann, bob)) {
+            device.cable().leadTo(restored.endpoint());
+            device.goOnline();
+            assertEquals(
+                    Set.of("first", "second"),
+                    device.synced("s").map("folders").snapshot().keySet());
+        }
+        assertEquals(Set.of("first", "second"), office.map("folders").snapshot().keySet());
+        assertEquals(1, office.map("folderOfTask").size());
+    }
+
     private static void editAsAnn(Space space) {
         space.list("list").remove(0);
         space.counter("counter").increment(1);
