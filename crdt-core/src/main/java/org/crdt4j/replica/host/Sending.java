@@ -62,10 +62,10 @@ public final class Sending {
         return host.atomically(() -> parts.uploads().asMade(state.received().complete(seen), maxBytes, most, stored));
     }
 
-    private int largestPart(int maxBytes, int wholeBytes) {
+    private static int largestPart(int maxBytes, int wholeBytes) {
         if (maxBytes < LEAST_PART_BYTES) {
             throw new IllegalArgumentException("a part needs at least " + LEAST_PART_BYTES + " bytes: " + maxBytes);
         }
-        return Math.max(maxBytes, Math.min(wholeBytes, state.codec().limits().maxMessageBytes()));
+        return Math.max(maxBytes, wholeBytes);
     }
 }

@@ -210,7 +210,11 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         }
 
         /**
-         * Sets the size of a message, 16 MiB by default. Clients divide larger uploads, except for one value or one operation-based object.
+         * Sets the size of a message, 16 MiB by default. Clients divide larger uploads, but hold back a single value of that size.
+         *
+         * <p>The server applies a larger transaction when all its bytes have arrived. It keeps them in its heap until then, also for 15
+         * minutes after a connection has broken, so that the device can go on. All such transactions share 15 % of the heap; beyond
+         * that, the later ones try again.
          *
          * <p>The messages of all clients share parts of the heap. Uploads above 16 KiB that are being checked and stored get a sixteenth,
          * and those above 512 KiB a quarter; further ones wait for their turn. Messages above 64 KiB that are arriving or waiting get a

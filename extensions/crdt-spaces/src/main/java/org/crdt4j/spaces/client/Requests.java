@@ -144,6 +144,8 @@ final class Requests {
             }
         } else if (frame instanceof Frame.Refused refused) {
             pass(requestOf(refused.space()), round -> round.refused(refused));
+        } else if (frame instanceof Frame.Kept kept) {
+            pass(requestOf(kept.space()), round -> round.kept(kept.bytes()));
         } else if (frame instanceof Frame.State state) {
             Request request = requestOf(state.space());
             if (request.missingBytes >= 0) {

@@ -281,7 +281,7 @@ final class Track {
 
     /** Returns the progress of the upload, or else of a download. */
     long doneBytes() {
-        return phase instanceof Phase.Uploading upload ? upload.doneBytes() : round == null ? 0 : round.receivedBytes();
+        return phase instanceof Phase.Uploading upload ? upload.sentBytes() : round == null ? 0 : round.receivedBytes();
     }
 
     private long totalBytes() {
@@ -318,6 +318,11 @@ final class Track {
         if (plan.parts().size() > 1 && !plan.isAsMade()) {
             dividedEdits = plan.edits();
         }
+    }
+
+    /** Records how far the present part has come, which is sent in slices. */
+    void sliced(Slicing slicing) {
+        phase = phase instanceof Phase.Uploading upload ? upload.with(slicing) : phase;
     }
 
     /** Records that the present part needs no further request. */

@@ -7,8 +7,9 @@
  * never locks or loads a space, so a long update delays only its own space. Other threads post steps to these queues. A step uses the local
  * store, but never waits for the writer, the network or another queue.
  *
- * <p><b>Rounds.</b> A {@code Round} is one request for a space with its answer. It sends one part of an upload, and gets what the device lacks.
- * Nothing leaves the device before the device has stored it. Between rounds, a space is in one {@code Phase}:
+ * <p><b>Rounds.</b> A {@code Round} is one request for a space with its answer. It sends one part of an upload, or one slice of a part that is
+ * larger than a message, and gets what the device lacks. Nothing leaves the device before the device has stored it. Between
+ * rounds, a space is in one {@code Phase}:
  *
  * <pre>
  * phase       begins when                                         ends when

@@ -15,6 +15,7 @@ package org.crdt4j.spaces.memory;
  * medium uploads            heap / 16               UploadShares        they wait
  * large uploads, snapshots  heap / 4                UploadShares        they wait
  *   one upload alone        heap * 3 / 4            UploadTurn          idle spaces make room; a larger one is refused
+ * uploads that lack slices  heap * 3 / 20           PartialUploads      later ones are told to try again
  * one large snapshot        any                     a Share             large downloads are not encoded meanwhile
  * watches of clients        heap / 8                Hub                 clients with many spaces get no further ones
  * incomplete messages       heap / 4                Links               large messages are refused

@@ -28,6 +28,10 @@ public enum Capability {
 
     /** The client may send {@link Frame.Linked}. */
     LINKED_OBJECTS(27),
+
+    /** The client may send {@link Frame.Slice}, which the server answers with {@link Frame.Kept}. */
+    SLICES(28),
+
     /** The server may send {@link Frame.Reason}. */
     REASONS(0),
 

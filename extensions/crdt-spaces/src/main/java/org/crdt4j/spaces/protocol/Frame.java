@@ -181,6 +181,17 @@ public sealed interface Frame {
      */
     record Linked(String space, List<List<String>> objects) implements Frame {}
 
+    /**
+     * Precedes a {@link Sync} that has only some bytes of its upload, which is larger than a message. The server takes the upload when it has all.
+     *
+     * @param key stands for the content of the whole upload
+     * @param offset where in that upload the bytes begin
+     */
+    record Slice(String space, Block.Key key, int totalBytes, int offset) implements Frame {}
+
+    /** Precedes the {@link State} for a {@link Slice} if the upload is not complete, and says with which byte the client has to go on. */
+    record Kept(String space, int bytes) implements Frame {}
+
     /** The next bytes of the changes of a {@link State}. */
     record More(String space, byte[] data) implements Frame {}
 

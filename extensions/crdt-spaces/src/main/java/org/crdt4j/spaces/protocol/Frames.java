@@ -38,7 +38,9 @@ public final class Frames {
     private static final int BRINGS_BACK = 20;
     private static final int OF_STATE = 21;
     private static final int LINKED = 22;
+    private static final int SLICE = 23;
     private static final int REFUSED = 90;
+    private static final int KEPT = 91;
 
     private static final int FRESH = 1;
     private static final int WITH_SIGNED_VERSION = 2;
@@ -75,6 +77,12 @@ public final class Frames {
                 out.count(names.size());
                 names.forEach(out::text);
             }
+        } else if (frame instanceof Frame.Slice slice) {
+            out.count(SLICE)
+                    .text(slice.space())
+                    .number(slice.key().high())
+                    .number(slice.key().low());
+            out.count(slice.totalBytes()).count(slice.offset());
         } else if (frame instanceof Frame.Here here) {
             out.count(HERE).text(here.space()).presence(here.state());
         } else {
@@ -104,6 +112,8 @@ public final class Frames {
         } else if (frame instanceof Frame.Refused refused) {
             out.count(REFUSED).text(refused.space()).count(refused.changes().size());
             refused.changes().forEach(change -> out.events(change.events()).text(cut(change.reason())));
+        } else if (frame instanceof Frame.Kept kept) {
+            out.count(KEPT).text(kept.space()).count(kept.bytes());
         } else if (frame instanceof Frame.Time time) {
             out.count(TIME).number(time.millis());
         } else if (frame instanceof Frame.Classes classes) {
@@ -162,6 +172,8 @@ public final class Frames {
             case BRINGS_BACK -> new Frame.BringsBack(in.name());
             case OF_STATE -> new Frame.OfState(in.name());
             case LINKED -> readLinked(in, bytes.length);
+            case SLICE -> readSlice(in);
+            case KEPT -> new Frame.Kept(in.name(), in.count(Integer.MAX_VALUE));
             case REFUSED -> readRefused(in);
             case TIME -> new Frame.Time(in.number());
             case CLASSES -> new Frame.Classes(ClassLayouts.parse(in.rest()));
@@ -194,6 +206,13 @@ public final class Frames {
             throw Input.damaged("a wrong number of digests");
         }
         return watch;
+    }
+
+    private static Frame readSlice(Input in) {
+        String space = in.name();
+        Block.Key key = new Block.Key(in.number(), in.number());
+        int totalBytes = in.count(Integer.MAX_VALUE);
+        return new Frame.Slice(space, key, totalBytes, in.count(totalBytes));
     }
 
     private static Frame readSync(Input in) {

@@ -63,6 +63,8 @@ public final class Hub implements SocketEndpoint {
     /** The encoded bytes of the waiting requests that no web server counts. */
     final UploadShares waitingRequests;
 
+    final PartialUploads partialUploads;
+
     /** An estimate of the heap of all watches. */
     final AtomicLong watchBytes = new AtomicLong();
 
@@ -96,6 +98,7 @@ public final class Hub implements SocketEndpoint {
         mediumDownloads = new DownloadQueue(budget.mediumDownloads(ofAConnection), ofAConnection);
         waitingRequests = spaces.settings().budget().newUploads();
         largeDownloads = new DownloadQueue(budget.largeDownloads(ofAConnection), ofAConnection);
+        partialUploads = new PartialUploads(UploadTurn.mostBytes(spaces));
         fences = new UploadFences(this, spaces.threads().connections);
         signer = new VersionSigner(spaces.store());
         accessLog = new AccessLog(spaces::store, Secrets.SPACE, "devices", System::nanoTime);
@@ -155,6 +158,7 @@ public final class Hub implements SocketEndpoint {
         sessions.forEach(session -> session.tick(now));
         rooms.tick(now);
         fences.tick(now);
+        partialUploads.tick(now);
         if (now >= pollAt && !watchers.isEmpty()) {
             pollSoon.run();
         }

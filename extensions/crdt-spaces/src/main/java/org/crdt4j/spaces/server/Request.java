@@ -50,10 +50,20 @@ final class Request {
         hasUpload = sync.upload().length > 0;
         frame = new AtomicReference<>(sync);
         queue = SerialQueue.on(task -> watch.session.steps.add(watch.space, task), this::repair);
-        turn = new UploadTurn(hub.spaces, sync.upload().length);
-        exchange = new Exchange(hub, watch, turn);
+        Frame.Slice slice = watch.session.takeSlice(sync);
+        turn = new UploadTurn(hub.spaces, bytesToDecode(sync, slice));
+        exchange = new Exchange(hub, watch, turn, slice);
         delivery = new Delivery(hub, watch.session, held, queue.coalescing(() -> attempt(this::answer)));
         exchange.admit(sync);
+    }
+
+    /* An upload in slices is decoded with its last one. */
+    private static int bytesToDecode(Frame.Sync sync, Frame.@Nullable Slice slice) {
+        int bytes = sync.upload().length;
+        if (slice == null) {
+            return bytes;
+        }
+        return slice.offset() + bytes == slice.totalBytes() ? slice.totalBytes() : 0;
     }
 
     void begin() {

@@ -84,6 +84,7 @@ final class Session implements QueuedSession {
     /* the same for an upload that is made of a state */
     private @Nullable String ofState;
     private Frame.@Nullable Linked linked;
+    private Frame.@Nullable Slice slice;
     private CompletableFuture<Void> messageTaken = TAKEN;
     private long recheckAt;
     private long beatAt;
@@ -226,6 +227,8 @@ final class Session implements QueuedSession {
             ofState = state.space();
         } else if (frame instanceof Frame.Linked objects) {
             linked = objects;
+        } else if (frame instanceof Frame.Slice next) {
+            slice = next;
         } else if (frame instanceof Frame.Leave leave) {
             watches.leave(leave.space());
         } else {
@@ -305,6 +308,18 @@ final class Session implements QueuedSession {
         return announced != null && announced.space().equals(space) ? announced.objects() : null;
     }
 
+    /** Returns which slice of its upload the request that has just come has; null if it has all of it. */
+    Frame.@Nullable Slice takeSlice(Frame.Sync sync) {
+        Frame.Slice announced = slice;
+        slice = null;
+        if (announced == null || !announced.space().equals(sync.space())) {
+            return null;
+        } else if (sync.upload().length > announced.totalBytes() - announced.offset()) {
+            throw new Violation("a slice goes beyond its upload");
+        }
+        return announced;
+    }
+
     /** Whether the client has announced a capability. It does so before its first request. */
     boolean supports(Capability capability) {
         return capabilities != null && capabilities.contains(capability);
@@ -374,6 +389,7 @@ final class Session implements QueuedSession {
                 || frame instanceof Frame.Classes
                 || frame instanceof Frame.Reason
                 || frame instanceof Frame.Refused
+                || frame instanceof Frame.Kept
                 || frame instanceof Frame.Declined
                 || (frame instanceof Frame.State state && state.totalBytes() == 0);
     }

@@ -29,6 +29,11 @@ final class UploadTurn {
         mostHeap = spaces.settings().budget().largestUpload();
     }
 
+    /** Returns the size above which an upload can never be taken, whatever it has. */
+    static long mostBytes(SpaceHost spaces) {
+        return spaces.settings().budget().largestUpload() / ENCODED_COPIES;
+    }
+
     boolean isNeeded() {
         return !UploadShares.isSmall(bytes);
     }
@@ -63,10 +68,14 @@ final class UploadTurn {
     private void add(long more) {
         heap += more;
         if (isTooLarge()) {
-            throw new LimitExceededException(
-                    "a change of " + bytes + " bytes needs more than the " + mostHeap
-                            + " bytes of heap that the server has for an upload: make smaller transactions, or give the server a larger heap");
+            throw new LimitExceededException(lackOfHeap(bytes));
         }
+    }
+
+    /** Says that an upload of some size can never fit. */
+    String lackOfHeap(int uploadBytes) {
+        return "a change of " + uploadBytes + " bytes needs more than the " + mostHeap
+                + " bytes of heap that the server has for an upload: make smaller transactions, or give the server a larger heap";
     }
 
     /** Whether the upload was refused because it can never fit. */

@@ -36,7 +36,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>The unsent changes exceed both 16 MiB and four times the size of the space.
- *   <li>One transaction is larger than a message.
+ *   <li>One update of an object is larger than a message of the codec.
  *   <li>A snapshot has merged changes from before the first sign-in. Even without one, changes of that time that were stored together are one
  *       change.
  *   <li>The changes are dated more than a minute ahead of the server's clock.
