@@ -74,6 +74,7 @@ final class ClientsSimulationTest {
         if (!seeds.areChosen()) {
             assertTrue(counts.get("promises kept") > 10 * stories, "the model has excused nearly all");
             assertTrue(counts.get("frames with words") > 10 * stories, "the guard cannot read the frames");
+            assertTrue(counts.getOrDefault("slices of large transactions", 0) > 0, "no transaction exceeds a message");
             assertTrue(counts.getOrDefault("shutdowns with unconfirmed changes", 0) > 0, "no shutdown has work to do");
         }
     }

@@ -54,6 +54,8 @@ final class Guard {
         } else if (frame instanceof Frame.More more) {
             world.count("parts of large states");
             mayRead(more.space(), "a part of a state");
+        } else if (frame instanceof Frame.Kept) {
+            world.count("slices of large transactions");
         } else if (frame instanceof Frame.Peer peer && peer.state() != null) {
             mayRead(peer.space(), "a presence");
         } else if (frame instanceof Frame.Changed changed && !world.model.couldEverRead(user, changed.space())) {

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
@@ -62,7 +65,18 @@ final class Options implements World.Application {
         }
     }
 
-    void checkStored(Space space) {
+    static List<Object> defaults(Space space) {
+        return space.list(DEFAULTS).snapshot();
+    }
+
+    /* A restore may lose the claim of an object, so that other content gets it. No server knows who builds on either, so both have to stay. */
+    void checkStored(Space space, int restores) {
+        List<Object> defaults = defaults(space);
+        String problem = space.name() + " has the initial content " + defaults + " after " + restores + " restores";
+        assertEquals(Set.copyOf(defaults).size(), defaults.size(), problem);
+        assertTrue(defaults.size() <= 1 + restores, problem);
+        assertTrue(
+                !initializes || !defaults.isEmpty() || Edits.view(space).done().isEmpty(), problem);
         assertTrue(space.set(LOCKED).isEmpty(), "refused content is stored in " + space.name());
     }
 

@@ -52,7 +52,7 @@ final class Story {
             Mishap.RIGHTS, Mishap.RESET, Mishap.RESTORED_FILE, Mishap.RESTORED_DATABASE, Mishap.DELETED_SPACE);
 
     private static final Set<Mishap> AS_ONE_STATE =
-            EnumSet.of(Mishap.WRONG_CLOCK, Mishap.DATE_BACK_AND_FORTH, Mishap.RESTORED_DATABASE, Mishap.LARGE_EDIT);
+            EnumSet.of(Mishap.WRONG_CLOCK, Mishap.DATE_BACK_AND_FORTH, Mishap.RESTORED_DATABASE);
 
     /* A process is closed more often during these. */
     private static final Set<Mishap> OF_STORES =
@@ -70,8 +70,7 @@ final class Story {
 
     private final boolean hasShutdowns;
 
-    private boolean allMayWrite;
-    private boolean wasRestored;
+    private int restores;
 
     Story(World world, Options options, SplittableRandom random) {
         this.options = options;
@@ -136,9 +135,12 @@ final class Story {
         judge();
     }
 
-    /* An upload in parts may divide a transaction. The rest follows, unless the device or the space loses it first. */
+    /*
+     * A limit of the model: what a restore has lost is known only as a state, which has no transactions. A state that is larger than a message
+     * comes back in parts, and the device may lose the space between two of them.
+     */
     private boolean mayBeTorn() {
-        return mishaps.contains(Mishap.LARGE_EDIT) && (!allMayWrite || !Collections.disjoint(mishaps, DROPPING));
+        return mishaps.contains(Mishap.LARGE_EDIT) && restores > 0;
     }
 
     private Model.View view(String who, Space space) {
@@ -167,13 +169,16 @@ final class Story {
         }
     }
 
-    /* A refusal of changes that are sent as one state takes all of them, so stories that can cause such a state write nothing that is refused. */
+    /*
+     * A limit of the model: a state has no single changes, so a refusal sets aside all unsent changes that it cannot tell from the refused one.
+     * They stay readable as work, but the model would count them as lost. So stories that can cause a state write nothing that is refused.
+     */
     private void useOptions(String author, Space space, boolean isClient) {
         SplittableRandom choice = world.agenda.random(author + " options");
         try {
             options.initialize(author, space);
         } catch (IllegalStateException refusal) { // a server has not noticed yet that a restore has undone a deletion
-            if (!wasRestored || !refusal.getMessage().endsWith("try again")) {
+            if (restores == 0 || !refusal.getMessage().endsWith("try again")) {
                 throw refusal;
             }
             world.count("initial content to try again");
@@ -342,7 +347,7 @@ final class Story {
                     .forEach(server -> server.run.stepped().outlastLease());
         }
         model.databaseRestored(backup);
-        wasRestored = true;
+        restores++;
         world.devices.forEach(device -> World.SPACES.forEach(space -> model.allowDrop(device.name, space)));
         world.wires.forEach(wire -> wire.sent.clear());
         stopped.forEach(World.Server::start);
@@ -378,13 +383,16 @@ final class Story {
         World.SPACES.forEach(space -> world.devices.forEach(device -> model.grant(device.name, space, Access.WRITE)));
         world.servers.forEach(server -> server.endpoint.accessChanged());
         world.pass(20_000);
-        allMayWrite = true;
         for (String space : World.SPACES) {
             Model.View served = served(space);
             for (World.Device device : world.devices) {
                 SyncStatus status = device.run.space(space).sync().status();
                 String where = space + " at " + device.name + ", " + status;
                 assertEquals(served, view(device.name, device.run.space(space)), where);
+                assertEquals(
+                        Options.defaults(world.servers.get(0).run.space(space)),
+                        Options.defaults(device.run.space(space)),
+                        where + ": the initial content");
                 assertEquals(expectedState(device.run.space(space).sync()), status.state(), where);
             }
             for (int kept = model.checkPromises(space, served); kept > 0; kept--) {
@@ -393,10 +401,13 @@ final class Story {
         }
     }
 
-    /* Revoked work cannot return if a restore has lost the changes that it builds on. The device has to keep it, and to say so. */
+    /*
+     * A limit of the model: a revocation takes the changes of other users from the device, so it cannot bring them back after a restore. Its
+     * revoked work cannot return without those on which it builds. The device has to keep that work, and to say so.
+     */
     private SyncStatus.State expectedState(SpaceSync sync) {
         boolean lacksBase = sync.status().toString().contains("build on something that the server does not have");
-        return wasRestored && lacksBase && !sync.setAside().isEmpty()
+        return restores > 0 && lacksBase && !sync.setAside().isEmpty()
                 ? SyncStatus.State.REFUSED
                 : SyncStatus.State.STORED;
     }
@@ -405,7 +416,7 @@ final class Story {
     private Model.View served(String space) {
         World.Server fresh = world.new Server("fresh");
         Model.View stored = view("the database", fresh.run.space(space));
-        options.checkStored(fresh.run.space(space));
+        options.checkStored(fresh.run.space(space), restores);
         fresh.run.kill();
         for (World.Server server : world.servers) {
             assertEquals(stored, view(server.name, server.run.space(space)), space + " at " + server.name);
