@@ -22,19 +22,28 @@ final class ByteReader {
     private int items;
 
     ByteReader(byte[] bytes, Limits limits) {
+        this(bytes, 0, bytes.length, limits);
+    }
+
+    /** Reads a message that is a part of an array. */
+    ByteReader(byte[] bytes, int from, int to, Limits limits) {
         this.limits = limits;
-        begin(bytes);
+        begin(bytes, from, to);
     }
 
     /** Begins with other bytes. */
     void begin(byte[] message) {
-        if (message.length > limits.maxMessageBytes()) {
-            throw new LimitExceededException("a message of " + message.length + " bytes, more than maxMessageBytes = "
-                    + limits.maxMessageBytes());
+        begin(message, 0, message.length);
+    }
+
+    private void begin(byte[] message, int from, int to) {
+        if (to - from > limits.maxMessageBytes()) {
+            throw new LimitExceededException(
+                    "a message of " + (to - from) + " bytes, more than maxMessageBytes = " + limits.maxMessageBytes());
         }
         bytes = message;
-        position = 0;
-        end = message.length;
+        position = from;
+        end = to;
         endIsLimit = false;
         items = 0;
     }

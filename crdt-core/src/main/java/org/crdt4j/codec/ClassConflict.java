@@ -14,9 +14,9 @@ import org.crdt4j.error.IncompatibleTypeException;
  * Two layouts of one class id whose values would be read without an error, but with their fields mixed up. Values have no names in them, so
  * only the layouts show it.
  *
- * <p>A conflict needs proof: a name that both sides know is at different positions, or a class that both know has different ids. A name that
- * only one side knows may be a renaming or an addition. Values that cannot be decoded at all are no conflict either, since they are kept as
- * bytes.
+ * <p>A conflict needs proof: a name that both sides know is at different positions, or a class that both know has different ids. Two
+ * {@linkplain ClassLayout#isStrict strict} layouts also conflict if they have other names at a position. If one is not strict, that may be a
+ * renaming. A further component at the end is no conflict. Nor are values that cannot be decoded at all, since they are kept as bytes.
  *
  * @param here the layout that this process would read with
  * @param there the layout of a peer or of stored data
@@ -25,9 +25,18 @@ import org.crdt4j.error.IncompatibleTypeException;
 public record ClassConflict(ClassLayout here, ClassLayout there) {
 
     /** {@return whether a field of one layout would be read as another field of the other} */
-    public static boolean hasMovedFields(ClassLayout one, ClassLayout other) {
+    public static boolean mixesFieldsUp(ClassLayout one, ClassLayout other) {
         return areMutuallyReadable(one, other)
-                && (hasMoved(one, other, name -> name) || hasMoved(one, other, ClassConflict::withoutClass));
+                && (hasMoved(one, other, name -> name)
+                        || hasMoved(one, other, ClassConflict::withoutClass)
+                        || (one.isStrict() && other.isStrict() && hasOtherName(one, other)));
+    }
+
+    private static boolean hasOtherName(ClassLayout one, ClassLayout other) {
+        List<List<String>> left = namesByPosition(one, ClassConflict::withoutClass);
+        List<List<String>> right = namesByPosition(other, ClassConflict::withoutClass);
+        return IntStream.range(0, Math.min(left.size(), right.size()))
+                .anyMatch(position -> Collections.disjoint(left.get(position), right.get(position)));
     }
 
     /* a record reads values with more components; a plain class does not */
@@ -75,7 +84,7 @@ public record ClassConflict(ClassLayout here, ClassLayout there) {
     public String describeWith(String peer) {
         return describe("at " + peer)
                 + ", so each would read the fields of the other wrongly. The two exchange no data until one is"
-                + " corrected: restore the released order and ids, or declare the change in a ClassHistory";
+                + " corrected: restore the released names, order and ids, or declare the change in a ClassHistory";
     }
 
     /**
@@ -88,9 +97,10 @@ public record ClassConflict(ClassLayout here, ClassLayout there) {
         String names = there.firstNames().stream()
                 .map(name -> '"' + PrintableText.escape(name) + '"')
                 .collect(Collectors.joining(", "));
-        String remedy = hasMovedFields(here, there)
-                ? "Restore the stored order, or declare the change by register(" + here.name() + ".class, " + here.id()
-                        + ", ClassHistory.start(" + names + ")...)"
+        String remedy = mixesFieldsUp(here, there)
+                ? "Restore the stored order and names, or declare the change by register(" + here.name() + ".class, "
+                        + here.id() + ", ClassHistory.start(" + names + ")...)"
+                        + (here.name().equals(there.name()) ? "" : ", or give each class the id that it had")
                 : "Give each class the id that it had";
         return new IncompatibleTypeException(describe("in " + place)
                 + ", so its values would be read wrongly. Nothing was changed. " + remedy

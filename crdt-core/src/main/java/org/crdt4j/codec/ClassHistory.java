@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Replicas detect undeclared changes when they exchange digests: {@code Reaction.refusals()} names the class, and {@code
  * stats().refused()} counts an {@code IncompatibleTypeException}. Pushes over your own transport that precede the first digest pass
- * unchecked. So do the messages of {@code deltasSince}; use {@code checkedDeltasSince} instead.
+ * unchecked. The messages of {@code deltasSince} and {@code messagesSince} describe their own classes.
  *
  * <p>A class that only one version has registered is no conflict. Classes that conflict have these effects:
  *
@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
  * <li>Opening a storage, a store of spaces or Kafka topics throws, and the message shows the history to declare. Running processes are not
  * affected. The store of a device is refused only if it has values of the class or work that was set aside, or if another program has it open.
  * <li>A client is {@code OFFLINE} with the reason {@code CONFLICTING_CLASSES}. Its {@code confirm} and {@code synced} fail, and it keeps trying
- * to connect. A node reports {@code REFUSED_DATA}. The receiver of {@code checkedDeltasSince} applies nothing.
- * <li>An export, or a Kafka record of {@code CrdtSerdes}, is refused if it has values of the class. The deserializer throws a {@code
- * SerializationException}.
+ * to connect. A node reports {@code REFUSED_DATA}. The receiver of {@code deltasSince} applies nothing if the messages have values of the class.
+ * <li>Saved bytes, a snapshot of an {@code OpReplica}, an export, or a Kafka record of {@code CrdtSerdes} are refused if they have values of the class.
+ * The deserializer throws a {@code SerializationException}.
  * </ul>
  *
  * <p>To keep the other changes of a replica that ran a wrong version, remove the values of the class there and call {@code exportTo}. Then
@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A case of a sealed type is stored by number once it is registered. A version that has not registered it still reads it in the records of its
  * documents. It finds the names in the description of the classes, which it gets from a replica of the new version, an export or its server, and
- * keeps in its storage. That does not work if the version runs on release 0.5.0, or gets no description, as with {@code deltasSince} or Kafka. Nor
+ * keeps in its storage. That does not work if the version runs on release 0.5.0, or gets no description, as with Kafka. Nor
  * does it work if the version reads the case by path, as JSON, or inside a class that it has registered, if the case is an enum, or if the case is
  * in a {@code Map} without {@code MergeByKey} that this version changes. The version then stores and forwards the value, but does not show it.
  */

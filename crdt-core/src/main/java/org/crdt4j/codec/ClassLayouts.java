@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.WireFormat;
@@ -33,19 +35,15 @@ public record ClassLayouts(List<ClassLayout> all) {
     public static final WireFormat<ClassLayouts> WIRE = new WireFormat<>() {
         @Override
         public void write(ClassLayouts layouts, WireOutput out) {
-            out.writeSize(layouts.all.size());
+            List<ClassLayout> written = new ArrayList<>();
             for (ClassLayout layout : layouts.all) {
-                out.writeCount(layout.id());
-                out.writeValue(layout.name());
-                out.writeCount(layout.isRecord() ? 1 : 0);
-                out.writeSize(layout.names().size());
-                for (int position = 0; position < layout.names().size(); position++) {
-                    String first = layout.firstNames().get(position);
-                    String latest = layout.names().get(position);
-                    out.writeValue(first);
-                    out.writeValue(latest.equals(first) ? "" : latest);
+                written.add(layout);
+                if (layout.isStrict() && markedPosition(layout) < 0) {
+                    written.add(layout);
                 }
             }
+            out.writeSize(written.size());
+            written.forEach(layout -> writeLayout(layout, out));
         }
 
         @Override
@@ -60,13 +58,18 @@ public record ClassLayouts(List<ClassLayout> all) {
                 boolean isRecord = in.readFlag();
                 List<String> firstNames = new ArrayList<>();
                 List<String> names = new ArrayList<>();
+                boolean isMarked = false;
                 for (int more = in.readSize(); more > 0; more--) {
                     String first = readName(in);
                     String latest = readName(in);
+                    isMarked |= latest.equals(first);
                     firstNames.add(first);
                     names.add(latest.isEmpty() ? first : latest);
                 }
-                layouts.add(new ClassLayout((int) id, name, isRecord, firstNames, names));
+                ClassLayout layout = new ClassLayout((int) id, name, isRecord, firstNames, names, isMarked);
+                boolean isRepeated =
+                        !layouts.isEmpty() && layouts.get(layouts.size() - 1).equals(layout);
+                layouts.add(isRepeated ? layout.withStrict(true) : layout);
             }
             return new ClassLayouts(layouts);
         }
@@ -81,9 +84,36 @@ public record ClassLayouts(List<ClassLayout> all) {
         }
     }
 
-    /** Removes repeated layouts. */
+    /** Removes repeated layouts. One that is repeated is strict if any of its copies is. */
     public ClassLayouts {
-        all = all.stream().distinct().toList();
+        Map<ClassLayout, ClassLayout> distinct = new LinkedHashMap<>();
+        all.forEach(layout ->
+                distinct.merge(layout.withStrict(false), layout, (one, other) -> one.isStrict() ? one : other));
+        all = List.copyOf(distinct.values());
+    }
+
+    /* Release 1.4.0 has to read a strict layout, so the mark is something that it accepts and never writes: a latest name that is spelled
+     * out although it equals the first one. A layout that has no such position, and gets -1 here, is written twice instead. */
+    private static int markedPosition(ClassLayout layout) {
+        return IntStream.range(0, layout.names().size())
+                .filter(position ->
+                        layout.names().get(position).equals(layout.firstNames().get(position)))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static void writeLayout(ClassLayout layout, WireOutput out) {
+        int marked = layout.isStrict() ? markedPosition(layout) : -1;
+        out.writeCount(layout.id());
+        out.writeValue(layout.name());
+        out.writeCount(layout.isRecord() ? 1 : 0);
+        out.writeSize(layout.names().size());
+        for (int position = 0; position < layout.names().size(); position++) {
+            String first = layout.firstNames().get(position);
+            String latest = layout.names().get(position);
+            out.writeValue(first);
+            out.writeValue(latest.equals(first) && position != marked ? "" : latest);
+        }
     }
 
     /** {@return the description of the classes that a codec has registered} */
@@ -101,10 +131,22 @@ public record ClassLayouts(List<ClassLayout> all) {
         return new ClassLayouts(Stream.concat(all.stream(), others.all.stream()).toList());
     }
 
-    /** {@return these layouts except some} */
-    public ClassLayouts without(Collection<ClassLayout> others) {
+    /** {@return whether {@link #with} would add nothing} */
+    public boolean covers(ClassLayouts others) {
+        return others.without(all).isEmpty();
+    }
+
+    /** {@return those of these layouts that have one of some ids} */
+    public ClassLayouts only(Set<Integer> ids) {
         return new ClassLayouts(
-                all.stream().filter(layout -> !others.contains(layout)).toList());
+                all.stream().filter(layout -> ids.contains(layout.id())).toList());
+    }
+
+    /** {@return these layouts except some} A strict one also stands for the same layout that is not strict. */
+    public ClassLayouts without(Collection<ClassLayout> others) {
+        return new ClassLayouts(all.stream()
+                .filter(layout -> !others.contains(layout) && !others.contains(layout.withStrict(true)))
+                .toList());
     }
 
     /** {@return these stored layouts except those that a codec {@linkplain Codec.Builder#ignoreStoredOrder ignores}} */
@@ -138,7 +180,7 @@ public record ClassLayouts(List<ClassLayout> all) {
         List<ClassConflict> conflicts = new ArrayList<>();
         for (ClassLayout mine : all) {
             for (ClassLayout theirs : theirsById.getOrDefault(mine.id(), List.of())) {
-                if (ClassConflict.hasMovedFields(mine, theirs)
+                if (ClassConflict.mixesFieldsUp(mine, theirs)
                         || areOtherClasses(mine, hasOtherId(mine, idsThere), theirs, hasOtherId(theirs, idsHere))) {
                     conflicts.add(new ClassConflict(mine, theirs));
                 }

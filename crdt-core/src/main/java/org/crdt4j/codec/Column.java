@@ -108,7 +108,7 @@ public final class Column<T extends Crdt<?, ?>> {
         Row mine = parse(row);
         Row theirs = parse(other);
         Crdt<?, ?> object = codec.load(type, mine, null);
-        Delta<?> arriving = codec.decode(type, theirs.message());
+        Delta<?> arriving = codec.stateOf(type, theirs);
         if (mine.mayClashWith(theirs)) {
             Clashes.check(object.state(), arriving);
         }
@@ -134,7 +134,7 @@ public final class Column<T extends Crdt<?, ?>> {
     @CheckReturnValue
     public byte[] copy(byte @Nullable [] row) {
         Row stored = parse(row);
-        return codec.encodeRow(type, codec.decode(type, stored.message()), null, stored.isFromSave(), stored.classes());
+        return codec.encodeRow(type, codec.stateOf(type, stored), null, stored.isFromSave(), stored.classes());
     }
 
     /**

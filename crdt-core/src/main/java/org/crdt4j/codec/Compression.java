@@ -97,6 +97,15 @@ final class Compression {
         return message.length > 0 && (message[0] & 0xFF) == MARK;
     }
 
+    /** Returns a reader of the message in a part of an array, which is decompressed if necessary. */
+    static ByteReader open(byte[] bytes, int from, int to, Limits limits) {
+        if (from == to || (bytes[from] & 0xFF) != MARK) {
+            return new ByteReader(bytes, from, to, limits);
+        }
+        return new ByteReader(
+                expand(to - from == bytes.length ? bytes : Arrays.copyOfRange(bytes, from, to), limits), limits);
+    }
+
     /** Decompresses a message. Memory is allocated in proportion to the data actually decompressed, not to the declared length. */
     static byte[] expand(byte[] compressed, Limits limits) {
         ByteReader in = new ByteReader(compressed, limits);

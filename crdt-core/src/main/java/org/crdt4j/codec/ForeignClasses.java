@@ -35,6 +35,8 @@ public final class ForeignClasses {
     /** Adds the descriptions of records, and returns those that are new. */
     public synchronized List<ClassLayout> add(List<ClassLayout> described) {
         List<ClassLayout> added = described.stream()
+                .map(layout -> layout.withStrict(false)) // they only supply names, and are never compared
+                .distinct()
                 .filter(layout -> layout.isRecord() && !layouts.contains(layout))
                 .limit((long) MAX_LAYOUTS - layouts.size())
                 .toList();

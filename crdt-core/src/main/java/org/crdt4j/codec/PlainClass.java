@@ -133,7 +133,7 @@ record PlainClass(
 
     @Override
     public Optional<ClassLayout> layout() {
-        return Optional.of(new ClassLayout(id, type.getSimpleName(), false, firstNames, objects.fieldNames()));
+        return Optional.of(new ClassLayout(id, type.getSimpleName(), false, firstNames, objects.fieldNames(), true));
     }
 
     @Override

@@ -77,7 +77,8 @@ record RecordClass(
                 type.getSimpleName(),
                 true,
                 parts.stream().map(ClassHistory.Part::first).toList(),
-                parts.stream().map(ClassHistory.Part::name).toList()));
+                parts.stream().map(ClassHistory.Part::name).toList(),
+                true));
     }
 
     @Override

@@ -13,14 +13,17 @@ import org.crdt4j.platform.Crc32c;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of an object in a {@link Column}, which docs/internals/wire-format.md describes.
+ * The stored form of an object in a {@link Column}, of {@link Codec#save} and of a snapshot, which docs/internals/wire-format.md describes.
  *
  * @param writer null if the next update has to draw an identity
- * @param isFromSave whether some of the state came from bytes that are no row, whose identities other objects may have used too
- * @param message the state, as {@link Codec#save} writes it
+ * @param isFromSave whether some of the state came from bytes that no column has written, whose identities other objects may have used too
+ * @param source has the message of the state, which is read in place since it can be large
+ * @param from the index of the first byte of that message
+ * @param to the index after its last byte
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record Row(@Nullable Writer writer, boolean isFromSave, RowClasses.Description classes, byte[] message) {
+record Row(
+        @Nullable Writer writer, boolean isFromSave, RowClasses.Description classes, byte[] source, int from, int to) {
 
     /* It differs from the first byte of a plain or compressed message in two bits, so one changed bit cannot bypass the checksum. */
     private static final byte FORMAT = 2;
@@ -33,6 +36,15 @@ record Row(@Nullable Writer writer, boolean isFromSave, RowClasses.Description c
 
     /** The identity under which the place with some hash changes a row. */
     record Writer(long place, ReplicaId identity) {}
+
+    Row(@Nullable Writer writer, boolean isFromSave, RowClasses.Description classes, byte[] message) {
+        this(writer, isFromSave, classes, message, 0, message.length);
+    }
+
+    /** Returns whether bytes begin like a row, and not like a bare message. */
+    static boolean isRow(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == FORMAT;
+    }
 
     static long hashOfPlace(String name) {
         try {
@@ -48,18 +60,18 @@ record Row(@Nullable Writer writer, boolean isFromSave, RowClasses.Description c
         if (bytes.length == 0) {
             throw new CorruptDataException("no valid message: it has no bytes. A row without an object has to be null");
         }
-        if (bytes[0] != FORMAT) {
+        if (!isRow(bytes)) {
             return new Row(null, true, known.none(), bytes);
         }
         int end = bytes.length - Integer.BYTES;
         if (bytes.length < MIN_LENGTH || ByteBuffer.wrap(bytes).getInt(end) != checksumOf(bytes)) {
-            throw new CorruptDataException("the checksum of the row is wrong: its " + bytes.length
-                    + " bytes were changed or cut off. The column has to be binary and long enough");
+            throw new CorruptDataException("the checksum is wrong: these " + bytes.length
+                    + " bytes were changed or cut off. A column that stores them has to be binary and long enough");
         }
         ByteBuffer in = ByteBuffer.wrap(bytes, 1, end - 1);
         int flags = in.get();
         if ((flags & ~(HAS_WRITER | FROM_SAVE | HAS_CLASSES)) != 0) {
-            throw new CorruptDataException("the row was written by a newer version of crdt4j");
+            throw new CorruptDataException("the bytes were written by a newer version of crdt4j");
         }
         Writer writer = null;
         if ((flags & HAS_WRITER) != 0) {
@@ -71,7 +83,7 @@ record Row(@Nullable Writer writer, boolean isFromSave, RowClasses.Description c
             require(in, Integer.BYTES);
             classes = known.parse(take(in, in.getInt()));
         }
-        return new Row(writer, (flags & FROM_SAVE) != 0, classes, take(in, in.remaining()));
+        return new Row(writer, (flags & FROM_SAVE) != 0, classes, bytes, in.position(), end);
     }
 
     private static byte[] take(ByteBuffer in, int length) {
@@ -94,7 +106,7 @@ record Row(@Nullable Writer writer, boolean isFromSave, RowClasses.Description c
         int flags = (writer == null ? 0 : HAS_WRITER)
                 | (isFromSave ? FROM_SAVE : 0)
                 | (classesLength == 0 ? 0 : HAS_CLASSES);
-        byte[] bytes = new byte[MIN_LENGTH + writerLength + classesLength + message.length];
+        byte[] bytes = new byte[MIN_LENGTH + writerLength + classesLength + to - from];
         ByteBuffer out = ByteBuffer.wrap(bytes).put(FORMAT).put((byte) flags);
         if (writer != null) {
             out.putLong(writer.place).putLong(writer.identity.id());
@@ -102,7 +114,7 @@ record Row(@Nullable Writer writer, boolean isFromSave, RowClasses.Description c
         if (classesLength > 0) {
             out.putInt(described.length).put(described);
         }
-        out.put(message);
+        out.put(source, from, to - from);
         out.putInt(checksumOf(bytes));
         return bytes;
     }

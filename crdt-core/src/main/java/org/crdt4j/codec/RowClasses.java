@@ -40,7 +40,7 @@ final class RowClasses {
             ClassLayouts stored = ClassLayouts.parse(bytes).heededBy(codec);
             List<ClassConflict> conflicts = own.conflictsWith(stored);
             if (!conflicts.isEmpty()) {
-                throw conflicts.get(0).refusalOf("the row");
+                throw conflicts.get(0).refusalOf("the row or the saved bytes");
             }
             description = new Description(stored);
             if (checked.size() >= MAX_KEPT) {
@@ -60,6 +60,7 @@ final class RowClasses {
         private final byte[] bytes;
         private final Set<Integer> lackingIds = new HashSet<>();
         private final ForeignClasses foreign = new ForeignClasses();
+        private final Map<Set<Integer>, Description> extended = new ConcurrentHashMap<>();
 
         private Description(ClassLayouts layouts) {
             this.layouts = layouts;
@@ -79,18 +80,23 @@ final class RowClasses {
         }
 
         Description with(Description other) {
-            return layouts.all().containsAll(other.layouts.all()) ? this : new Description(layouts.with(other.layouts));
+            return layouts.covers(other.layouts) ? this : new Description(layouts.with(other.layouts));
         }
 
-        /** Returns this description with the codec's layouts of some classes. */
+        /** Returns this description with the codec's layouts of some classes. The caller must not change the set afterwards. */
         Description withOwn(Set<Integer> ids) {
             if (Collections.disjoint(lackingIds, ids)) {
                 return this;
             }
-            List<ClassLayout> used = own.all().stream()
-                    .filter(layout -> ids.contains(layout.id()))
-                    .toList();
-            return new Description(layouts.with(new ClassLayouts(used)));
+            Description description = extended.get(ids);
+            if (description == null) {
+                description = new Description(layouts.with(own.only(ids)));
+                if (extended.size() >= MAX_KEPT) {
+                    extended.clear();
+                }
+                extended.put(ids, description);
+            }
+            return description;
         }
     }
 }

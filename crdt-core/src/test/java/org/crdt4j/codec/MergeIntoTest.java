@@ -188,7 +188,8 @@ final class MergeIntoTest {
             T theirs = mine.fork(ReplicaId.of(2));
             change(kind, mine, 10, random);
             change(kind, theirs, 20, random);
-            byte[] whole = CODEC.save(theirs);
+            byte[] whole =
+                    CODEC.encodeAs(kind.type(), theirs.state()); // without a checksum, the damage reaches the decoder
             List<String> undamaged = outcome(mine.fork(), true, target -> CODEC.mergeInto(target, whole));
             for (int trial = 0; trial < 100; trial++) {
                 byte[] bytes =
@@ -212,7 +213,7 @@ final class MergeIntoTest {
     }
 
     private static Delta<?> decodeAsLoadDoes(Kind<?> kind, byte[] bytes) {
-        return CODEC.decode(kind.type(), Row.parse(bytes, CODEC.rowClasses()).message());
+        return CODEC.stateOf(kind.type(), Row.parse(bytes, CODEC.rowClasses()));
     }
 
     private static LastWriterWinsMap<String, String> mapOf(int size) {

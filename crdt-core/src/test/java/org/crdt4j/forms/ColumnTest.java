@@ -240,8 +240,8 @@ class ColumnTest {
         Codec codec = Codec.builder().register(Price.class, 100).build();
         var prices = new GrowOnlySet<Price>();
         prices.add(new Price(100, 19));
-        String golden = "0206" + "00000016" + "01010164" + "855072696365" + "0102" + "836e657480" + "8374617880"
-                + "018d67726f772d6f6e6c792d736574" + "0112640205c8010526" + "f19e9c77";
+        String golden = "0206" + "00000019" + "01010164" + "855072696365" + "0102" + "836e6574836e6574" + "8374617880"
+                + "018d67726f772d6f6e6c792d736574" + "0112640205c8010526" + "af47f598";
         var column = codec.column(GrowOnlySet.<Price>type(), "eu");
         assertEquals(golden, HexFormat.of().formatHex(column.copy(codec.save(prices))));
         assertEquals(prices, column.read(HexFormat.of().parseHex(golden)));

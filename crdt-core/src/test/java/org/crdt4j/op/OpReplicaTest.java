@@ -156,9 +156,15 @@ class OpReplicaTest {
         assertEquals(
                 "01996f702d706e2d636f756e7465722e6f7065726174696f6e2d31000000000000000001000200808080ea3006",
                 HexFormat.of().formatHex(operation));
+        String bare =
+                "01986f702d706e2d636f756e7465722e736e617073686f742d310100000000000000000100010103000001000100808080ea30000000";
+        assertEquals("0202" + bare + "0516865f", HexFormat.of().formatHex(replica.snapshot()));
         assertEquals(
-                "01986f702d706e2d636f756e7465722e736e617073686f742d310100000000000000000100010103000001000100808080ea30000000",
-                HexFormat.of().formatHex(replica.snapshot()));
+                3,
+                OpReplica.restore(OpPnCounter.type(), HexFormat.of().parseHex(bare))
+                        .object()
+                        .value()
+                        .longValue());
     }
 
     @Test

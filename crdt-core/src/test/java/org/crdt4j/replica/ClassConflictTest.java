@@ -39,6 +39,8 @@ final class ClassConflictTest {
 
     record Shorter(String to) {}
 
+    record Gate(String gate) {}
+
     record Person(String name, String city) {}
 
     record Return(String from, String to) {}
@@ -108,6 +110,10 @@ final class ClassConflictTest {
         return List.of(
                 new Pair(RELEASED, SWAPPED),
                 new Pair(RELEASED, codec(Inserted.class)),
+                new Pair(RELEASED, codec(Renamed.class)),
+                new Pair(RELEASED, codec(Person.class)),
+                new Pair(codec(Shorter.class), codec(Gate.class)),
+                new Pair(codec(Shorter.class, ClassHistory.start("end").renamed("end", "to")), codec(Gate.class)),
                 new Pair(RELEASED, codec(Shorter.class)),
                 new Pair(RELEASED, codec(Swapped.class, ClassHistory.start("to", "from"))),
                 new Pair(codec(Before.Item.class), codec(After.Item.class)));
@@ -122,7 +128,6 @@ final class ClassConflictTest {
                 new Pair(RELEASED, codec(Flight.class, Person.class)),
                 new Pair(RELEASED, codec(Leg.class)),
                 new Pair(RELEASED, codec(Leg.class, Flight.class)),
-                new Pair(RELEASED, codec(Renamed.class)),
                 new Pair(RELEASED, codec(Longer.class)),
                 new Pair(RELEASED, codec(Swapped.class, start)),
                 new Pair(RELEASED, codec(Renamed.class, start.renamed("from", "origin"))),
@@ -312,7 +317,7 @@ final class ClassConflictTest {
     }
 
     @Test
-    void checkedDeltas_areRefusedByAConflictingPeer_andAppliedByOthers() {
+    void deltas_areRefusedByAConflictingPeer_andAppliedByOthers() {
         Replica sender = Replica.builder("sender").codec(RELEASED).open();
         Replica wrong = Replica.builder("wrong").codec(SWAPPED).open();
         Replica right = Replica.builder("right").codec(codec(Leg.class)).open();

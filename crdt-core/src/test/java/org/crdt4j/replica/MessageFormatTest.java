@@ -70,7 +70,7 @@ class MessageFormatTest {
     private static final Profile PROFILE = new Profile(
             7,
             Set.of(Capability.values()),
-            List.of(new ClassLayout(100, "Item", true, List.of("name", "city"), List.of("name", "town"))));
+            List.of(new ClassLayout(100, "Item", true, List.of("name", "city"), List.of("name", "town"), false)));
 
     /** Each kind of message, as ordinary and as extreme as it can be. */
     private static Message report() {

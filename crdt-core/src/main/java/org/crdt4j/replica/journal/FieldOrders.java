@@ -24,10 +24,16 @@ import org.crdt4j.set.GrowOnlySet;
  */
 final class FieldOrders {
 
-    /* The record of a class is a row without events, which 0.1.0 reads and ignores. Its elements are "id position name". */
+    /* The record of a class is a row without events, which 0.1.0 reads and ignores. Its elements are "id position name". A zero
+     * before each position, which release 1.4.0 ignores, says that the order is strict. */
     private static final String OBJECT = "\u0000fields";
 
-    private final Map<Integer, List<String>> stored = new TreeMap<>();
+    /* If it is strict, another name at a position has to be declared too. */
+    private record Order(List<String> fields, boolean isStrict) {
+        static final Order NONE = new Order(List.of(), false);
+    }
+
+    private final Map<Integer, Order> stored = new TreeMap<>();
 
     /** Restores a stored message; returns false if it is not a field record. */
     boolean restore(Message message, Codec codec) {
@@ -39,6 +45,7 @@ final class FieldOrders {
         }
         Map<Integer, String> names = new TreeMap<>();
         int id = 0;
+        boolean isStrict = false;
         for (Object element :
                 codec.decode(Elements.format(), rows.rows().get(0).content()).all()) {
             String text = String.valueOf(element);
@@ -47,9 +54,10 @@ final class FieldOrders {
             }
             String[] words = text.split(" ", 3);
             id = (int) Long.parseLong(words[0]);
+            isStrict = words[1].length() > 1 && words[1].startsWith("0");
             names.put(Integer.valueOf(words[1]), words[2]);
         }
-        stored.put(id, List.copyOf(names.values()));
+        stored.put(id, new Order(List.copyOf(names.values()), isStrict));
         return true;
     }
 
@@ -57,37 +65,38 @@ final class FieldOrders {
      * Checks and records the classes of a codec, after all stored messages were restored.
      *
      * @return the records of the classes that the storage does not have yet
-     * @throws IncompatibleTypeException if a field has moved
+     * @throws IncompatibleTypeException if a field has moved, or has another name without a history
      */
     List<byte[]> adopt(Codec codec) {
         List<byte[]> records = new ArrayList<>();
         for (ClassLayout layout : codec.layouts()) {
-            List<String> fields = layout.firstNames();
-            List<String> before = stored.getOrDefault(layout.id(), List.of());
-            if (codec.ignoresStoredOrder(layout.id(), before)) {
-                before = List.of();
+            Order order = new Order(layout.firstNames(), true);
+            Order before = stored.getOrDefault(layout.id(), Order.NONE);
+            if (codec.ignoresStoredOrder(layout.id(), before.fields)) {
+                before = Order.NONE;
             }
             check(before, layout);
             /* The stored order stays for a rollback if this class cannot read all stored values whole. */
-            boolean readsAll = before.isEmpty()
-                    || before.size() == fields.size()
-                    || (layout.isRecord() && before.size() < fields.size());
-            if (fields.size() > 1 && !before.equals(fields) && readsAll) {
-                stored.put(layout.id(), fields);
-                records.add(record(layout.id(), fields, codec));
+            boolean readsAll = before.fields.isEmpty()
+                    || before.fields.size() == order.fields.size()
+                    || (layout.isRecord() && before.fields.size() < order.fields.size());
+            if (!order.fields.isEmpty() && !before.equals(order) && readsAll) {
+                stored.put(layout.id(), order);
+                records.add(record(layout.id(), order, codec));
             }
         }
         return records;
     }
 
-    private static void check(List<String> before, ClassLayout layout) {
+    private static void check(Order order, ClassLayout layout) {
+        List<String> before = order.fields;
         boolean wasRecord = before.stream().noneMatch(name -> name.contains("."));
-        if (ClassConflict.hasMovedFields(
-                new ClassLayout(layout.id(), layout.name(), wasRecord, before, before), layout)) {
+        if (ClassConflict.mixesFieldsUp(
+                new ClassLayout(layout.id(), layout.name(), wasRecord, before, before, order.isStrict), layout)) {
             String start = before.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", "));
             throw new IncompatibleTypeException("the storage has the fields of class " + layout.id() + " in the order "
                     + before + ", and they would be read as " + layout.firstNames()
-                    + ", with swapped values. Nothing was changed: declare what was "
+                    + ", with the values of other fields. Nothing was changed: declare what was "
                     + (wasRecord ? "changed" : "renamed") + ", by register(type, " + layout.id()
                     + ", ClassHistory.start(" + start + ")" + (wasRecord ? "..." : ".renamed(from, to)") + ")");
         }
@@ -100,9 +109,9 @@ final class FieldOrders {
                 .toList();
     }
 
-    private static byte[] record(int id, List<String> fields, Codec codec) {
+    private static byte[] record(int id, Order order, Codec codec) {
         List<String> elements = new ArrayList<>();
-        fields.forEach(name -> elements.add(id + " " + elements.size() + " " + name));
+        order.fields.forEach(name -> elements.add(id + (order.isStrict ? " 0" : " ") + elements.size() + " " + name));
         byte[] content = codec.plain().encode(Elements.format(), Elements.copyOf(elements));
         Message.Row row = new Message.Row(
                 OBJECT, GrowOnlySet.type().name(), VersionVector.empty(), CausalContext.empty(), content);

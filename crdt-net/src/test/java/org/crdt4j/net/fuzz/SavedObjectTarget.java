@@ -17,6 +17,7 @@ import org.crdt4j.counter.PnCounter;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.document.Document;
@@ -108,8 +109,13 @@ public final class SavedObjectTarget {
             return object;
         }
 
+        /* A checksum would keep almost every mutation from the decoder, so this is the bare state, which load takes too. */
         byte[] saved() {
-            return CODEC.save(written(1, 1, 2, 3, 4).merge(written(2, 5, 6)));
+            return bare(type, CODEC.save(written(1, 1, 2, 3, 4).merge(written(2, 5, 6))));
+        }
+
+        private static <D extends Delta<D>> byte[] bare(CrdtType<?, D, ?> type, byte[] saved) {
+            return CODEC.encode(type, CODEC.decode(type, saved));
         }
 
         void use(byte[] saved) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.released.calls;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -16,7 +17,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 
-/** Plain objects that are saved, loaded, forked and merged from bytes. The bytes are compared too. */
+/** Plain objects that are saved, loaded, forked and merged from bytes. The bytes of their states are compared too. */
 final class SavedPair implements Pair {
     private final VariedDice dice;
     private final CrdtType<?, ?, ?> type;
@@ -86,7 +87,8 @@ final class SavedPair implements Pair {
             case 2 ->
                 List.of(
                         "merge cut bytes",
-                        codec.mergeInto(objects.get(1 - side), Arrays.copyOf(saved, dice.below(saved.length))));
+                        codec.mergeInto(
+                                objects.get(1 - side), Arrays.copyOf(saved, dice.below(messageIn(saved).length))));
             case 3 -> {
                 Mergeable<Crdt<?, ?>> restarted = create(side);
                 merge(restarted, saved);
@@ -99,6 +101,16 @@ final class SavedPair implements Pair {
 
     @Override
     public String copyOf(int side) {
-        return HexFormat.of().formatHex(codec.save(objects.get(side)));
+        return HexFormat.of().formatHex(messageIn(codec.save(objects.get(side))));
+    }
+
+    /* Release 1.4.0 saves the bare message. Later ones put it into a row without a writer, as wire-format.md describes it. */
+    private static byte[] messageIn(byte[] saved) {
+        if (saved[0] != 2) {
+            return saved;
+        }
+        boolean hasClasses = (saved[1] & 4) != 0;
+        int start = hasClasses ? 2 + Integer.BYTES + ByteBuffer.wrap(saved).getInt(2) : 2;
+        return Arrays.copyOfRange(saved, start, saved.length - Integer.BYTES);
     }
 }

@@ -82,7 +82,7 @@ public final class StoredClasses {
 
     /** Adds the classes of a client's server. The device may get their values, which a later version of the app will read. */
     public void addOfServer(ClassLayouts layouts) {
-        if (!known.layouts.all().containsAll(layouts.all())) {
+        if (!known.layouts.covers(layouts)) {
             known = new Known(update(stored -> stored.with(layouts)), 0);
         }
     }
