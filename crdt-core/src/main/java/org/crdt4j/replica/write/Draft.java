@@ -129,6 +129,11 @@ public final class Draft {
         return changes.values();
     }
 
+    /** Whether the transaction has done more than read. */
+    public boolean hasChanges() {
+        return !changes.values().stream().allMatch(Change::isUnchanged);
+    }
+
     /** Whether other objects may have become readable through a type that was first used here. */
     public boolean hasNewTypes() {
         return hasNewTypes;

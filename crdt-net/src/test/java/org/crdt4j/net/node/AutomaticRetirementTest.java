@@ -196,6 +196,7 @@ final class AutomaticRetirementTest {
         for (int life = 0; life < 5; life++) {
             Replica job = replica("job");
             job.counter("visits").increment();
+            start(job, other -> other.cluster("other")); // without a second node, the replica would refuse the writes
             GossipNode node = start(job, this::soon, survivor);
             job.onPush(
                     message -> { // writes under each identity that a handover gives it

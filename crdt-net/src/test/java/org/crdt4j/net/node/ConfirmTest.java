@@ -138,6 +138,8 @@ final class ConfirmTest {
 
         failureOf(later.confirm(1, SHORT.multipliedBy(3), () -> order(later, "new")));
         assertFalse(orders(peer).contains("new"));
+        later.close();
+        assertEquals(2, later.unconfirmedAtClose());
     }
 
     /* The clock stands still until the reader waits, so a slow machine cannot cause a suspicion before that. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node has the data after it has caught up with one that has it, or if no process can have any. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -312,15 +316,51 @@ final class ReadinessTest {
         answer.complete(List.of());
     }
 
+    private static Replica open(InMemoryStorage storage) {
+        return Replica.builder("a").storage(storage).open();
+    }
+
     @Test
-    void nodeWithStoredData_doesNotWaitForSilentSeeds() throws InterruptedException {
+    void ownChangesInAStorage_areNoData_alsoAfterASnapshot() throws InterruptedException {
         InMemoryStorage storage = new InMemoryStorage();
         network.silent.add("other");
-        try (Replica before = Replica.builder("a").storage(storage).open();
-                GossipNode node = start(before, "other:7400")) {
-            assertFalse(node.awaitData(A_WHILE), "an empty storage is no data");
-            before.counter("sold").increment();
+        for (int life = 0; life < 3; life++) {
+            try (Replica replica = open(storage)) {
+                GossipNode node =
+                        start(builder(replica).seeds("other:7400").timers(LiveNodes.PATIENT.withClose(A_WHILE)));
+                assertFalse(node.awaitData(A_WHILE), "start " + life);
+                replica.counter("starts").increment();
+                if (life == 1) {
+                    replica.checkpoint();
+                }
+                node.close();
+            }
         }
-        assertGetData(start(Replica.builder("a").storage(storage).open(), "other:7400"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"founds", "joins", "imports"})
+    void nodeWhoseStorageHasHadTheData_doesNotWaitForSilentSeeds(String way, @TempDir Path folder)
+            throws InterruptedException {
+        InMemoryStorage storage = new InMemoryStorage();
+        GossipNode peer = start("peer");
+        peer.replica().counter("sold").increment();
+        peer.replica().exportTo(folder.resolve("export"));
+        try (Replica before = open(storage)) {
+            before.counter("starts").increment();
+            switch (way) {
+                case "founds" -> start(before).close();
+                case "imports" -> before.importFrom(folder.resolve("export"));
+                default -> {
+                    try (GossipNode node = start(before, "peer:7400")) {
+                        assertGetData(node);
+                    }
+                }
+            }
+        }
+        peer.close();
+        network.silent.add("other");
+        assertGetData(start(
+                builder(open(storage)).seeds("other:7400").joinOnly().timers(LiveNodes.PATIENT.withClose(A_WHILE))));
     }
 }

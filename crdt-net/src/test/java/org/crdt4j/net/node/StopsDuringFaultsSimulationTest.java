@@ -16,11 +16,12 @@ import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Nodes without a storage stop in order at random moments, while others are killed or replaced and the network is split. In the end each write is
- * at the nodes that run, unless a node that had it was killed or has reported remaining changes. The one documented exception
- * is a write whose last holders all give up their wait, since each knows that another has it. Replay with {@code -Dcrdt4j.seed=SEED}.
+ * at the nodes that run, unless a node that had it was killed or has reported remaining changes. Replay with {@code -Dcrdt4j.seed=SEED}.
  */
 @Tag("slow")
 final class StopsDuringFaultsSimulationTest {
@@ -31,7 +32,6 @@ final class StopsDuringFaultsSimulationTest {
         for (long seed : Scale.seeds(50)) {
             Story story = new Story(seed);
             Set<String> lost = story.lostSilently();
-            lost.removeIf(story::wasLeftToEachOther);
             if (!lost.isEmpty()) {
                 failures.add("seed " + seed + " loses " + lost);
             }
@@ -39,19 +39,21 @@ final class StopsDuringFaultsSimulationTest {
         assertEquals(List.of(), failures);
     }
 
-    @Test
-    void lastTwoHoldersThatStopDuringAPartition_bothReportNothing() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lastTwoHoldersThatStopDuringAPartition_bothReportTheWrite(boolean forGood) {
         Story story = new Story(0);
         story.cluster.faults = Faults.none();
         List.copyOf(story.running).stream().skip(2).forEach(story::stop);
         story.write(story.running.get(0));
         story.cluster.run(Duration.ofSeconds(10));
-        List.copyOf(story.running).forEach(node -> {
+        List<SimulatedNode<Participant.Real>> holders = List.copyOf(story.running);
+        for (SimulatedNode<Participant.Real> node : holders) {
             node.outage(Duration.ofMinutes(1));
-            story.stop(node);
-        });
-        assertEquals(Set.of("order 0"), story.end());
-        assertTrue(story.wasLeftToEachOther("order 0"));
+            story.stop(node, forGood);
+        }
+        assertEquals(Set.of(), story.end());
+        holders.forEach(node -> assertTrue(node.remaining > 0, node.address + " has reported nothing"));
     }
 
     private static final class Story {
@@ -62,9 +64,6 @@ final class StopsDuringFaultsSimulationTest {
 
         /** What a node had when it was killed, or when it reported remaining changes. */
         private final Set<String> excused = new TreeSet<>();
-
-        /** What each node had that gave up its wait and reported nothing. */
-        private final List<Set<String>> leftToOthers = new ArrayList<>();
 
         Story(long seed) {
             random = new SplittableRandom(seed);
@@ -98,10 +97,6 @@ final class StopsDuringFaultsSimulationTest {
                 cluster.run(Duration.ofMillis(random.nextInt(random.nextInt(5) == 0 ? 10_000 : 200)));
             }
             return end();
-        }
-
-        boolean wasLeftToEachOther(String order) {
-            return leftToOthers.stream().filter(held -> held.contains(order)).count() >= 2;
         }
 
         /* Returns the writes that are lost without a kill or a report. */
@@ -138,14 +133,16 @@ final class StopsDuringFaultsSimulationTest {
         }
 
         private void stop(SimulatedNode<Participant.Real> node) {
+            stop(node, random.nextBoolean());
+        }
+
+        private void stop(SimulatedNode<Participant.Real> node, boolean forGood) {
             node.beforeFarewell = () -> {
                 if (node.remaining > 0) {
                     excused.addAll(orders(node));
-                } else if (node.engine.departure().outcome() == Departure.Outcome.GAVE_UP) {
-                    leftToOthers.add(orders(node));
                 }
             };
-            node.stop(random.nextBoolean());
+            node.stop(forGood);
             running.remove(node);
         }
 

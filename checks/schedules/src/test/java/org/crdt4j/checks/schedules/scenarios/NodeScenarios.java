@@ -96,7 +96,12 @@ final class NodeScenarios {
                             assertTrue(a.set("s").contains("before"), "a change was not handed over");
                         },
                         () -> {
-                            b.set("s").add("beside");
+                            try {
+                                b.set("s").add("beside");
+                            } catch (IllegalStateException refusal) {
+                                assertTrue(leaves && stopping.isClosed(), refusal.toString());
+                                return;
+                            }
                             boolean isConfirmed = stopping.confirm(1, Replicas.LIMIT.multipliedBy(10))
                                     .handle((done, failure) -> failure == null)
                                     .get(Replicas.LIMIT.toSeconds(), TimeUnit.SECONDS);

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.replica.journal.Journal;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes of a replica, which decide whether a change of the application can still reach a peer. Guarded by the replica's lock. */
+final class AttachedNodes {
+
+    private List<AttachedNode> running = List.of();
+
+    /* the node that has stopped last, while no other one runs */
+    private @Nullable AttachedNode ended;
+
+    /** Adds a node, and returns the one that had stopped last, if none was running. */
+    @Nullable
+    AttachedNode add(AttachedNode node) {
+        AttachedNode before = ended;
+        running = new ArrayList<>(running);
+        running.add(node);
+        ended = null;
+        return before;
+    }
+
+    /** Removes a node. If it was the last one, the second argument answers for later changes. */
+    void remove(AttachedNode node, @Nullable AttachedNode last) {
+        if (running.remove(node) && running.isEmpty()) {
+            ended = last;
+        }
+    }
+
+    /** Whether changes are refused, because they would be lost for certain. */
+    boolean refuseChanges() {
+        return ended != null && ended.refusesChanges();
+    }
+
+    /** Throws an {@link IllegalStateException} if changes are refused. */
+    void checkWritable() {
+        if (ended != null && ended.refusesChanges()) {
+            throw ended.refusal();
+        }
+    }
+
+    /** Precedes a change of the application, and returns the argument for {@link #endChange}. */
+    long beginChange(Journal journal) {
+        if (journal.isNewcomer() && !running.isEmpty() && running.stream().anyMatch(AttachedNode::hasData)) {
+            journal.setNewcomer(false);
+        }
+        return ended == null ? 0 : ended.lastEvent();
+    }
+
+    /** Counts a change that no node may hand over, also if it has thrown. */
+    void endChange(long begun) {
+        if (ended != null) {
+            ended.count(ended.lastEvent() - begun);
+        }
+    }
+
+    /** Counts imported changes that no node may hand over. */
+    void imported(long changes) {
+        if (ended != null) {
+            ended.count(changes);
+        }
+    }
+}
