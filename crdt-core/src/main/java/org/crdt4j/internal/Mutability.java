@@ -78,6 +78,11 @@ public enum Mutability {
         return value instanceof String ? IMMUTABLE : KNOWN.get(value.getClass());
     }
 
+    /** Returns what a class says about all its instances. */
+    static Mutability ofClass(Class<?> type) {
+        return KNOWN.get(type);
+    }
+
     /** Returns whether this is a collection or a map whose own methods cannot change it. */
     public boolean isReadOnlyContainer() {
         return this == FIXED_ELEMENTS || this == READ_ONLY_VIEW;

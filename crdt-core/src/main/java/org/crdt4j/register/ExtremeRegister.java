@@ -3,7 +3,7 @@ package org.crdt4j.register;
 
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeValue;
@@ -16,12 +16,12 @@ public abstract sealed class ExtremeRegister<V extends Comparable<? super V>>
         extends LatticeCrdt<LatticeValue<Optional<V>>, ValueChange<Optional<V>>> permits MaxRegister, MinRegister {
 
     private final Lattice<Optional<V>> lattice;
-    private final transient Consumer<Object> admission;
+    private final transient UnaryOperator<Object> admission;
 
     ExtremeRegister(Lattice<Optional<V>> lattice, @Nullable ReplicaContext context) {
         super(new LatticeValue<>(lattice.bottom(), lattice));
         this.lattice = lattice;
-        admission = context == null ? value -> {} : context.keyAdmission(); // releases up to 1.1.0 took a null
+        admission = context == null ? value -> value : context.keyAdmission(); // releases up to 1.1.0 took a null
     }
 
     /**
@@ -40,8 +40,12 @@ public abstract sealed class ExtremeRegister<V extends Comparable<? super V>>
      * @param value the value; it must be immutable
      */
     public LatticeValue<Optional<V>> assign(V value) {
-        admission.accept(Objects.requireNonNull(value, "value"));
-        return commit(new LatticeValue<>(Optional.of(value), lattice));
+        return commit(new LatticeValue<>(Optional.of(kept(Objects.requireNonNull(value, "value"))), lattice));
+    }
+
+    @SuppressWarnings("unchecked") // a decoded copy has the class of its original
+    private <T> T kept(T value) {
+        return (T) admission.apply(value);
     }
 
     @Override

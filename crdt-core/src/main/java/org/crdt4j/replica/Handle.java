@@ -6,12 +6,18 @@ import java.util.function.Consumer;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.internal.ReadCopies;
 import org.crdt4j.replica.write.Admission;
 
 /**
  * Base class of all handles. A handle refers to an object of a replica by name. The object is created by its first change, and the handle
  * stays valid if it is deleted and recreated. Get handles from a {@link Replica}, which records each change for its storage and its peers.
  * Thread-safe.
+ *
+ * <p>A write stores the value that peers decode, so a later change of the original has no effect. Lists, sets and maps are read as
+ * unmodifiable ones. Reads and listeners get copies of values that stay changeable, such as arrays and beans; write a changed copy to store
+ * it. Immutable values are never copied. A write throws an {@link IllegalArgumentException} if a key is not equal to its decoded copy, if a
+ * comparator would be lost, or if a component is declared as a {@code LinkedHashSet} or {@code LinkedHashMap}.
  *
  * @param <V> the value that a listener receives first
  * @param <C> the change reports
@@ -78,13 +84,18 @@ public abstract sealed class Handle<V, C>
     @InternalApi
     @SuppressWarnings("unchecked") // each subclass determines the type of its value
     public final V current() {
-        return (V) object.ask(Crdt::value);
+        return (V) object.shown(object.ask(Crdt::value), source());
     }
 
     /** Like {@link #current}, but without a lock if the object is unchanged. The value has to be small, or to take constant time. */
     @SuppressWarnings("unchecked") // each subclass determines the type of its value
     final V lookUpValue() {
-        return (V) object.lookUp(Lookups.VALUE);
+        return (V) object.shown(object.lookUp(Lookups.VALUE), source());
+    }
+
+    /** Returns what the value of the object consists of. */
+    ReadCopies.Source source() {
+        return ReadCopies.Source.VALUES;
     }
 
     final void deleteObject() {

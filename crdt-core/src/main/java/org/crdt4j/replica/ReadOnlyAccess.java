@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.internal.Registrations;
 import org.crdt4j.replica.parts.ObjectSource;
 import org.crdt4j.replica.write.Admission;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,12 @@ record ReadOnlyAccess(ObjectSource source, Object monitor) implements ObjectAcce
     @Override
     public Admission admission(String object) {
         throw readOnly();
+    }
+
+    /* These objects have no codec, so only arrays and collections are copied. */
+    @Override
+    public Registrations classes(String object) {
+        return type -> false;
     }
 
     @Override

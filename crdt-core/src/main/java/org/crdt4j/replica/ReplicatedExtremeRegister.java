@@ -4,13 +4,14 @@ package org.crdt4j.replica;
 import java.util.Objects;
 import java.util.Optional;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.internal.ValueRole;
 import org.crdt4j.register.ExtremeRegister;
 
 /**
  * A handle of a register that keeps the greatest value ({@link Replica#maxRegister}) or the least ({@link Replica#minRegister}). It cannot
  * be cleared. Thread-safe. See {@link ExtremeRegister}.
  *
- * @param <V> the values; they must be immutable, and of a class that the codec knows
+ * @param <V> the values; they must be of a class that the codec knows
  */
 public final class ReplicatedExtremeRegister<V extends Comparable<? super V>>
         extends Handle<Optional<V>, ValueChange<Optional<V>>> {
@@ -37,8 +38,8 @@ public final class ReplicatedExtremeRegister<V extends Comparable<? super V>>
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void assign(V value) {
-        Objects.requireNonNull(value, "value");
-        object.updateIfSendable(register -> register.assign(value));
+        V kept = object.keepIfChangeable(Objects.requireNonNull(value, "value"), ValueRole.VALUE);
+        object.updateIfSendable(register -> register.assign(kept));
     }
 
     @Override

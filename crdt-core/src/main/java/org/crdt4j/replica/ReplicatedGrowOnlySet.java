@@ -8,7 +8,7 @@ import org.crdt4j.set.GrowOnlySet;
 /**
  * A handle of a set that only grows. Thread-safe. See {@link GrowOnlySet}.
  *
- * @param <E> the elements; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
+ * @param <E> the elements; they must be of a class that the codec knows, and equal to their decoded copies
  */
 public final class ReplicatedGrowOnlySet<E> extends SetHandle<E> {
 

@@ -8,7 +8,7 @@ import org.crdt4j.sequence.Sequence;
 /**
  * A handle of a list that several users can edit concurrently. An element stays between its neighbours. Thread-safe. See {@link Sequence}.
  *
- * @param <E> the elements; they must be immutable, and of a class that the codec knows
+ * @param <E> the elements; they must be of a class that the codec knows
  */
 public final class ReplicatedList<E> extends ListHandle<Sequence<E>, E> {
 

@@ -8,7 +8,7 @@ import org.crdt4j.sequence.MovableList;
  * A handle of a list whose items can be moved and set concurrently. An item is never duplicated, and a concurrent move and set both take
  * effect. A cursor follows its item. Thread-safe. See {@link MovableList}.
  *
- * @param <E> the values; they must be immutable, and of a class that the codec knows
+ * @param <E> the values; they must be of a class that the codec knows
  */
 public final class ReplicatedMovableList<E> extends ListHandle<MovableList<E>, E> {
 

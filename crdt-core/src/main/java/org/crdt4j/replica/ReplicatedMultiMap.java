@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.SetChange;
+import org.crdt4j.internal.ReadCopies;
 import org.crdt4j.map.MultiMap;
 
 /**
  * A handle of a map from keys to sets of values, in which a put wins against a concurrent remove. Thread-safe. See {@link MultiMap}.
  *
- * @param <K> the keys; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
- * @param <V> the values; the same applies to them
+ * @param <K> the keys; they must be of a class that the codec knows, and equal to their decoded copies
+ * @param <V> the values; they must be of a class that the codec knows
  */
 public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChange<V>> {
 
@@ -30,9 +31,14 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
      * @throws IllegalArgumentException if the codec does not know the class of either
      */
     public void put(K key, V value) {
-        object.admission().checkKey(Objects.requireNonNull(key, "key"));
-        object.admission().checkKey(Objects.requireNonNull(value, "value"));
-        object.apply(map -> map.put(key, value));
+        K keptKey = object.admission().keepKey(Objects.requireNonNull(key, "key"));
+        V keptValue = object.admission().keepKey(Objects.requireNonNull(value, "value"));
+        object.apply(map -> map.put(keptKey, keptValue));
+    }
+
+    @Override
+    ReadCopies.Source source() {
+        return ReadCopies.Source.KEYS;
     }
 
     /** Removes a value from a key; a concurrent put of it stays. */

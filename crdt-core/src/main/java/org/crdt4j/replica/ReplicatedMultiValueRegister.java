@@ -9,7 +9,7 @@ import org.crdt4j.register.MultiValueRegister;
  * A handle of a register that keeps all concurrent values until a replica that has seen them assigns again. Thread-safe. See
  * {@link MultiValueRegister}.
  *
- * @param <V> the value; it must be immutable, and of a class that the codec knows
+ * @param <V> the value; it must be of a class that the codec knows
  */
 public final class ReplicatedMultiValueRegister<V> extends Handle<Set<V>, ValueChange<Set<V>>> {
 
@@ -36,8 +36,8 @@ public final class ReplicatedMultiValueRegister<V> extends Handle<Set<V>, ValueC
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void assign(V value) {
-        object.admission().checkValue(value);
-        object.apply(register -> register.assign(value));
+        V kept = object.admission().keepValue(value);
+        object.apply(register -> register.assign(kept));
     }
 
     /** Removes all values seen here. */

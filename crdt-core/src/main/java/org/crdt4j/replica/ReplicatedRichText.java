@@ -143,7 +143,7 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Map<String, Object> marksAt(int index) {
-        return object().ask(live -> live.marksAt(index));
+        return object().shown(object().ask(live -> live.marksAt(index)));
     }
 
     /**

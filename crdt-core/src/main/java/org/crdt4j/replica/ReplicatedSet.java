@@ -3,12 +3,14 @@ package org.crdt4j.replica;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.SetChange;
+import org.crdt4j.internal.ValueRole;
 import org.crdt4j.set.ReadableSet;
 
 /**
@@ -25,7 +27,7 @@ import org.crdt4j.set.ReadableSet;
  * boolean isNew = tags.contains("new"); // false
  * }</pre>
  *
- * @param <E> the elements; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
+ * @param <E> the elements; they must be of a class that the codec knows, and equal to their decoded copies
  */
 public final class ReplicatedSet<E> extends SetHandle<E> {
 
@@ -50,7 +52,7 @@ public final class ReplicatedSet<E> extends SetHandle<E> {
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void remove(E element) {
-        remove.accept(List.of(checked(element)));
+        remove.accept(List.of(admission().keepRemoved(Objects.requireNonNull(element, "element"))));
     }
 
     /**
@@ -59,7 +61,7 @@ public final class ReplicatedSet<E> extends SetHandle<E> {
      * @throws IllegalArgumentException if the codec does not know the class of one; then none is removed
      */
     public void removeAll(Collection<? extends E> elements) {
-        remove.accept(checked(elements));
+        remove.accept(kept(elements, ValueRole.REMOVED_KEY));
     }
 
     /** Removes every element that this replica has seen. */

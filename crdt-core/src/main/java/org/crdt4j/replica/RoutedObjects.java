@@ -21,6 +21,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.internal.Registrations;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.parts.ObjectSource;
@@ -546,6 +547,12 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             if (interruption.isPresent()) {
                 throw interruption.get();
             }
+        }
+
+        @Override
+        public Registrations classes(String object) {
+            Replica open = forShortRead(object);
+            return open != null ? open.objects.classes(object) : ObjectAccess.super.classes(object);
         }
 
         @Override

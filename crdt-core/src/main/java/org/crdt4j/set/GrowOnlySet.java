@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
@@ -18,6 +18,7 @@ import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
+import org.crdt4j.internal.ValueRole;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -50,7 +51,7 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
             new LatticeType<>("grow-only-set", Elements.none(), GrowOnlySet::new, Elements.format());
 
     private final LiveElements<E> live = new LiveElements<>();
-    private final transient Consumer<Object> admission;
+    private final transient UnaryOperator<Object> admission;
 
     /** Creates an empty set. */
     public GrowOnlySet() {
@@ -120,15 +121,17 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
      * @return the delta, even if the element is already present: other replicas may not have it
      */
     public Elements<E> add(E element) {
-        admission.accept(Objects.requireNonNull(element, "element"));
-        return commit(Elements.of(element));
+        return commit(Elements.of(kept(Objects.requireNonNull(element, "element"))));
+    }
+
+    @SuppressWarnings("unchecked") // a decoded copy has the class of its original
+    private <T> T kept(T value) {
+        return (T) admission.apply(value);
     }
 
     /** Adds several elements in one delta. */
     public Elements<E> addAll(Collection<? extends E> elements) {
-        Elements<E> all = Elements.copyOf(elements);
-        all.all().forEach(admission);
-        return commit(all);
+        return commit(Elements.copyOf(ValueRole.KEY.<E>keepAll(elements, (element, role) -> kept(element))));
     }
 
     private Elements<E> commit(Elements<E> delta) {

@@ -10,7 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
@@ -24,6 +24,7 @@ import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.internal.ValueRole;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -64,7 +65,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
 
     private final LiveElements<E> present = new LiveElements<>();
     private final LiveElements<E> removed = new LiveElements<>();
-    private final transient Consumer<Object> admission;
+    private final transient UnaryOperator<Object> admission;
 
     /** Creates an empty set. */
     public TwoPhaseSet() {
@@ -143,14 +144,18 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
      * @return the delta, empty if the element was removed before
      */
     public Phases<E> add(E element) {
-        admission.accept(Objects.requireNonNull(element, "element"));
-        return commit(Phases.added(isRemoved(element) ? Elements.none() : Elements.of(element)));
+        E kept = kept(Objects.requireNonNull(element, "element"));
+        return commit(Phases.added(isRemoved(kept) ? Elements.none() : Elements.of(kept)));
+    }
+
+    @SuppressWarnings("unchecked") // a decoded copy has the class of its original
+    private <T> T kept(T value) {
+        return (T) admission.apply(value);
     }
 
     /** Adds several elements in one delta, except those that were removed before. */
     public Phases<E> addAll(Collection<? extends E> elements) {
-        Elements<E> all = Elements.copyOf(elements);
-        all.all().forEach(admission);
+        Elements<E> all = Elements.copyOf(ValueRole.KEY.<E>keepAll(elements, (element, role) -> kept(element)));
         return commit(Phases.added(all.without(this::isRemoved)));
     }
 
@@ -160,14 +165,12 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
      * @return the delta, even if the element was removed before: other replicas may not know it
      */
     public Phases<E> remove(E element) {
-        admission.accept(Objects.requireNonNull(element, "element"));
-        return commit(Phases.removed(Elements.of(element)));
+        return commit(Phases.removed(Elements.of(kept(Objects.requireNonNull(element, "element")))));
     }
 
     /** Removes several elements permanently, in one delta. */
     public Phases<E> removeAll(Collection<? extends E> elements) {
-        List<E> copy = List.copyOf(elements);
-        copy.forEach(admission);
+        List<E> copy = List.copyOf(ValueRole.KEY.<E>keepAll(elements, (element, role) -> kept(element)));
         return inOneDelta(() -> copy.forEach(this::remove));
     }
 

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.Serializable;
 import java.math.BigDecimal;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -152,7 +154,7 @@ public final class DeclaredTypesTest {
                 leaf("Deque<String>", Deque.class, new LinkedList<>(List.of("b", "a", "b")), true),
                 leaf("Properties", Properties.class, properties, true),
                 leaf("java.io.Serializable", Serializable.class, new AbstractMap.SimpleEntry<>("a", "b"), true),
-                leaf("Set<Locale>", Set.class, byText, true),
+                leaf("Set<String>", Set.class, new TreeSet<>(Set.of("a", "b")), true),
                 leaf("SortedSet<Locale>", SortedSet.class, byText, false),
                 leaf("TreeSet<java.math.BigDecimal>", TreeSet.class, byScale, false),
                 leaf("EnumSet<?>", EnumSet.class, EnumSet.noneOf(Colour.class), false),
@@ -235,23 +237,25 @@ public final class DeclaredTypesTest {
     }
 
     private static URLClassLoader compile(List<Sample> samples, Path folder) throws Exception {
-        StringBuilder source = new StringBuilder("import java.util.*; import " + HERE + ".*; public class Types {");
+        StringBuilder source = new StringBuilder(
+                "import java.util.*; import org.crdt4j.document.*; import " + HERE + ".*; public class Types {");
         for (int index = 0; index < samples.size(); index++) {
+            String type = samples.get(index).source;
             source.append(
-                    "public record Whole%1$d(%2$s content) {} public static class Plain%1$d extends Cell<%2$s> {}%n"
-                            .formatted(index, samples.get(index).source));
+                    "public record Whole%1$d(%3$s %2$s content) {} public static class Plain%1$d extends Cell<%2$s> {}%n"
+                            .formatted(index, type, type.startsWith("Set<") ? "" : "@MergeAs(Kind.REGISTER)"));
         }
         Path file = Files.writeString(folder.resolve("Types.java"), source + "}");
-        Path tests = Path.of(DeclaredTypesTest.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
+        String classes = locationOf(DeclaredTypesTest.class) + File.pathSeparator + locationOf(Codec.class);
         assertEquals(
                 0,
                 ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", "-nowarn", "-cp", tests.toString(), file.toString()));
+                        .run(null, null, null, "-proc:none", "-nowarn", "-cp", classes, file.toString()));
         return new URLClassLoader(new URL[] {folder.toUri().toURL()}, DeclaredTypesTest.class.getClassLoader());
+    }
+
+    private static Path locationOf(Class<?> type) throws URISyntaxException {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 
     private static void check(Sample sample, Class<?> whole, Class<?> plain) throws ReflectiveOperationException {

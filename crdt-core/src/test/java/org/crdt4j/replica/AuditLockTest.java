@@ -268,10 +268,15 @@ class AuditLockTest {
         checkBothEnds("operations", false);
     }
 
+    /* A type of the application holds its values in this way. */
+    private void putUncopied(Object key, Object value) {
+        eu.object("data", LastWriterWinsMap.type()).apply(map -> map.put(key, value));
+    }
+
     @Test
     void auditBehindThePushThatItNeeds_isComparedWithoutTheLock() {
         Probe modified = new Probe(1);
-        eu.map("data").put("key", modified);
+        putUncopied("key", modified);
         Talk.among(eu, us);
         byte[] push = Talk.push(eu, same -> same.counter("visits").increment());
         modified.add(2);
@@ -291,7 +296,7 @@ class AuditLockTest {
     @Test
     void valueThatIsModifiedAfterAnAudit_isFoundByTheNext() {
         Probe modified = new Probe(0);
-        IntStream.range(0, 200).forEach(key -> eu.map("data").put(key, key == 0 ? modified : key));
+        IntStream.range(0, 200).forEach(key -> putUncopied(key, key == 0 ? modified : key));
         loadClasses();
         modified.add(1);
         assertEquals(1, Talk.replies(us, eu.audit().orElseThrow()).size());

@@ -74,11 +74,11 @@ class ExplainTest {
             encodedUnderLock.add(opened.get(0).parts().lock().isHeld());
             return price.cents;
         };
+        List<Price> prices = IntStream.range(0, 2_000).mapToObj(Price::new).toList();
         Codec codec =
-                Codec.builder().register(Price.class, 100, writer, Price::new).build();
+                Codec.builder().register(Price.class, 100, writer, prices::get).build();
         Replica shop = Replica.builder("shop").codec(codec).open();
         opened.add(shop);
-        List<Price> prices = IntStream.range(0, 2_000).mapToObj(Price::new).toList();
         prices.forEach(price -> shop.map("prices").put(price.cents, price));
         encodedUnderLock.clear();
 

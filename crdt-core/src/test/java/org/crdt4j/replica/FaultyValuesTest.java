@@ -18,6 +18,8 @@ import java.util.Set;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.map.LastWriterWinsMap;
+import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,10 +63,11 @@ final class FaultyValuesTest {
         return Replica.builder("eu").codec(codec).storage(storage).open();
     }
 
+    /* Stores the list itself, as earlier releases did. */
     private static void addTwice(Replica replica, List<Object> reused) {
-        replica.set("grants").add(reused);
+        replica.object("grants", AddWinsSet.type()).apply(set -> set.add(reused));
         reused.add("write");
-        replica.set("grants").add(reused);
+        replica.object("grants", AddWinsSet.type()).apply(set -> set.add(reused));
     }
 
     @ParameterizedTest
@@ -144,14 +147,14 @@ final class FaultyValuesTest {
         assertEquals(List.of(), restored.importFrom(backup));
     }
 
-    /* It acts like a list that another thread changes just after its admission. */
+    /* It acts like a list that another thread changes while it is encoded. */
     private static List<String> disturbedList(int times) {
         return new AbstractList<>() {
             private int reads;
 
             @Override
             public Object[] toArray() {
-                if (++reads > 1 && reads <= 1 + times) {
+                if (++reads <= times) {
                     throw new ConcurrentModificationException();
                 }
                 return new Object[] {"home"};
@@ -177,7 +180,14 @@ final class FaultyValuesTest {
             assertThrows(
                     ConcurrentModificationException.class,
                     () -> replica.map("sessions").put("bob", disturbedList(1_000)));
-            replica.map("sessions").put("ann", disturbedList(3));
+            assertEquals(Optional.of(List.of()), replica.map("sessions").get("bob"));
+
+            /* A type of the application holds its values themselves, so these are encoded after the change. */
+            var uncopied = replica.object("sessions", LastWriterWinsMap.type());
+            assertThrows(
+                    ConcurrentModificationException.class,
+                    () -> uncopied.apply(map -> map.put("bob", disturbedList(1_000))));
+            uncopied.apply(map -> map.put("ann", disturbedList(3)));
         }
         assertEquals(Optional.of(List.of("home")), open().map("sessions").get("ann"));
     }

@@ -98,7 +98,7 @@ public final class ObjectLookup {
     /** Returns mutators of the application whose values are checked before they are put into an object. */
     public <T> Consumer<T> checking(Admission admission, Consumer<? super T> mutators) {
         return crdt -> valueChecks.during(
-                crdt instanceof Document ? admission::checkInDocument : admission, () -> mutators.accept(crdt));
+                crdt instanceof Document ? admission.inDocument() : admission, () -> mutators.accept(crdt));
     }
 
     /** Begins a transaction. */

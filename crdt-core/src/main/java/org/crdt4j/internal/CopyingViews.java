@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.internal;
+
+import java.io.Serializable;
+import java.util.AbstractList;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.RandomAccess;
+import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Read-only views of stored collections, which show the {@linkplain ReadCopies copies} of their changeable parts. Thread-safe. */
+@SuppressWarnings({"serial", "ReferenceEquality"
+}) // a view of the JDK is written in the place of each; most parts stay the same object
+final class CopyingViews {
+
+    private CopyingViews() {}
+
+    /** Returns the view of a list, a set or a map. */
+    static Object of(Object stored, ReadCopies copies) {
+        if (stored instanceof Map<?, ?> map) {
+            return new OfMap<>(map, copies);
+        }
+        return stored instanceof List<?> list
+                ? Collections.unmodifiableList(new OfList<>(list, copies))
+                : ofElements((Set<?>) stored, copies);
+    }
+
+    private static <E> Set<E> ofElements(Set<E> stored, ReadCopies copies) {
+        return Collections.unmodifiableSet(new OfSet<>(stored, copies::elementOf, copies::hasMade));
+    }
+
+    private record Mapped<E>(Iterator<E> stored, UnaryOperator<E> copy) implements Iterator<E> {
+        @Override
+        public boolean hasNext() {
+            return stored.hasNext();
+        }
+
+        @Override
+        public E next() {
+            return copy.apply(stored.next());
+        }
+    }
+
+    private static final class OfList<E> extends AbstractList<E> implements RandomAccess, Serializable {
+
+        private final List<E> stored;
+        private final ReadCopies copies;
+
+        OfList(List<E> stored, ReadCopies copies) {
+            this.stored = stored;
+            this.copies = copies;
+        }
+
+        @Override
+        public int size() {
+            return stored.size();
+        }
+
+        @Override
+        public E get(int index) {
+            return copies.valueOf(stored.get(index));
+        }
+
+        @Override
+        public Iterator<E> iterator() {
+            return new Mapped<>(stored.iterator(), copies::valueOf);
+        }
+
+        /* The inherited form looks up each index. */
+        @Override
+        public Spliterator<E> spliterator() {
+            return Spliterators.spliterator(this, Spliterator.ORDERED);
+        }
+
+        private Object writeReplace() {
+            return Collections.unmodifiableList(new ArrayList<>(this));
+        }
+    }
+
+    private static final class OfSet<E> extends AbstractSet<E> implements Serializable {
+
+        private final Set<E> stored;
+        private final UnaryOperator<E> copy;
+        private final Predicate<@Nullable Object> isCopy;
+
+        OfSet(Set<E> stored, UnaryOperator<E> copy, Predicate<@Nullable Object> isCopy) {
+            this.stored = stored;
+            this.copy = copy;
+            this.isCopy = isCopy;
+        }
+
+        @Override
+        public int size() {
+            return stored.size();
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return stored.isEmpty();
+        }
+
+        @Override
+        public boolean contains(@Nullable Object element) {
+            return stored.contains(element) || isCopy.test(element);
+        }
+
+        @Override
+        public Iterator<E> iterator() {
+            return new Mapped<>(stored.iterator(), copy);
+        }
+
+        private Object writeReplace() {
+            return Collections.unmodifiableSet(new LinkedHashSet<>(this));
+        }
+    }
+
+    private static final class OfMap<K, V> extends AbstractMap<K, V> implements Serializable {
+
+        private final Map<K, V> stored;
+        private final ReadCopies copies;
+
+        OfMap(Map<K, V> stored, ReadCopies copies) {
+            this.stored = stored;
+            this.copies = copies;
+        }
+
+        @Override
+        public int size() {
+            return stored.size();
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return stored.isEmpty();
+        }
+
+        @Override
+        public boolean containsKey(@Nullable Object key) {
+            return stored.containsKey(key);
+        }
+
+        @Override
+        public @Nullable V get(@Nullable Object key) {
+            return copies.<@Nullable V>valueOf(stored.get(key));
+        }
+
+        @Override
+        public Set<K> keySet() {
+            return Collections.unmodifiableSet(new OfSet<>(stored.keySet(), copies::keyOf, key -> false));
+        }
+
+        @Override
+        public Set<Entry<K, V>> entrySet() {
+            return Collections.unmodifiableSet(new OfSet<>(stored.entrySet(), this::entryOf, entry -> false));
+        }
+
+        @Override
+        public Collection<V> values() {
+            return Collections.unmodifiableCollection(super.values());
+        }
+
+        private Entry<K, V> entryOf(Entry<K, V> entry) {
+            K key = copies.keyOf(entry.getKey());
+            V value = copies.valueOf(entry.getValue());
+            return key == entry.getKey() && value == entry.getValue() ? entry : new SimpleImmutableEntry<>(key, value);
+        }
+
+        @Override
+        public void forEach(BiConsumer<? super K, ? super V> action) {
+            stored.forEach((key, value) -> action.accept(copies.keyOf(key), copies.valueOf(value)));
+        }
+
+        @Override
+        public @Nullable V remove(@Nullable Object key) {
+            throw new UnsupportedOperationException();
+        }
+
+        private Object writeReplace() {
+            return Collections.unmodifiableMap(new LinkedHashMap<>(this));
+        }
+    }
+}
