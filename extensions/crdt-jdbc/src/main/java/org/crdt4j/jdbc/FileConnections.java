@@ -63,6 +63,7 @@ final class FileConnections implements Connections {
     }
 
     private static void configure(Session session) throws SQLException {
+        SqliteVersion.check(session); // before the first write to the file
         session.execute("pragma busy_timeout = " + BUSY_MILLIS);
         long start = System.nanoTime();
         while (true) {

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A store in PostgreSQL or SQLite. The application adds the driver: {@code org.postgresql:postgresql} or {@code org.xerial:sqlite-jdbc}.
  *
- * <p>A store on a {@code DataSource} connects on first use. That throws {@link IllegalStateException} if the database is of another kind, or
- * lacks the tables: see {@link #createSchema()} and {@link Database#schema()}. On PostgreSQL the store then finds the schema of its tables,
+ * <p>A store on a {@code DataSource} connects on first use. That throws {@link IllegalStateException} if the database is of another kind, is a
+ * file of SQLite with a driver before 3.51.3.0, or lacks the tables: see {@link #createSchema()} and {@link Database#schema()}. On PostgreSQL the store then finds the schema of its tables,
  * and keeps to it whatever the search path of a later connection is. {@link #inSchema} names the schema instead.
  *
  * <p>After restoring a backup, run {@code delete from crdt_identity} before any process connects.
@@ -105,7 +105,7 @@ public final class JdbcStore implements Store {
      * snapshot, and after a space was deleted. The content of a deleted space is overwritten, and leaves the {@code -wal} file as soon
      * as no other program is reading; the name of the space stays.
      *
-     * @throws IllegalStateException if the driver of SQLite is missing
+     * @throws IllegalStateException if the driver of SQLite is missing, or is older than 3.51.3.0 and so can corrupt the file
      * @throws StoreException if the file cannot be opened, or is no database
      */
     public static JdbcStore file(Path file) {

@@ -42,6 +42,9 @@ final class Sqlite implements Dialect {
         freePages = connections instanceof FileConnections ? new FreePages(connections) : null;
         String name = SqliteTurns.fileOf(session);
         file = name.isEmpty() ? null : Path.of(name);
+        if (file != null) {
+            SqliteVersion.check(session);
+        }
         locks = file == null ? null : new LeaseLocks(Path.of(name + "-leases"));
     }
 
