@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -56,18 +57,40 @@ public final class Archive {
     }
 
     final Host host;
-    final boolean isOn;
-    private final Duration maxAge;
+    final BiConsumer<String, Consumer<Replica>> restores;
+    private final @Nullable Duration setting;
 
     /**
      * Creates the archive of some spaces.
      *
-     * @param maxAge how long revisions are kept; null for no history
+     * @param setting how long revisions are kept; zero turns the history off, and null leaves the choice to the store
+     * @param restores like {@link Host#change}, after all earlier restores of the space are stored
      */
-    public Archive(Host host, @Nullable Duration maxAge) {
+    public Archive(Host host, @Nullable Duration setting, BiConsumer<String, Consumer<Replica>> restores) {
         this.host = host;
-        this.isOn = maxAge != null;
-        this.maxAge = maxAge == null ? Duration.ZERO : maxAge;
+        this.setting = setting;
+        this.restores = restores;
+    }
+
+    /** Stores the setting of this process, if it has one, for those that have none. */
+    public void storeSetting() {
+        if (setting != null && !host.isClient()) {
+            Retention.set(host.store(), setting.isZero() ? null : setting);
+        }
+    }
+
+    /* Null stands for no history. A service keeps to its own limit, so that a job with another one cannot lift it. */
+    private @Nullable Duration maxAge(Store store) {
+        if (setting != null && !setting.isZero()) {
+            return setting;
+        }
+        return host.isClient() ? null : Retention.of(store);
+    }
+
+    /** Returns whether the history is kept, or a space has one from a time when it was. */
+    boolean hasHistory(String space) {
+        Store store = host.store();
+        return maxAge(store) != null || (!host.isClient() && store.mark(space, Index.MARK) != null);
     }
 
     /** Returns the history of a space. */
@@ -109,11 +132,12 @@ public final class Archive {
      * @return whether the store took the snapshot
      */
     public boolean snapshot(Store store, String space, Store.Head head, byte[] state) {
-        if (!isOn) {
+        Duration maxAge = maxAge(store);
+        if (maxAge == null) {
             return store.snapshot(space, head, state);
         }
         return with(store, space, timeline -> {
-            Instant oldest = keep(timeline, head, state);
+            Instant oldest = keep(timeline, head, state, maxAge);
             boolean isStored = timeline.snapshot(head, state);
             if (!oldest.equals(Instant.MIN)) {
                 with(store, space, saved -> thin(space, saved, oldest));
@@ -123,7 +147,7 @@ public final class Archive {
     }
 
     /* returns the time before which the history is due to be thinned, or Instant.MIN */
-    private Instant keep(Timeline timeline, Store.Head head, byte[] state) {
+    private Instant keep(Timeline timeline, Store.Head head, byte[] state, Duration maxAge) {
         Index index = timeline.index;
         if (head.generation() != index.generation || index.chapters.isEmpty()) {
             return Instant.MIN;
@@ -179,7 +203,7 @@ public final class Archive {
                 log = timeline.logUntil(head.position());
             }
             byte[] state = host.stateOf(space, log);
-            if (isOn) {
+            if (maxAge(host.store()) != null) {
                 List<Store.Entry> entries = log.entries();
                 Instant time = entries.isEmpty()
                         ? timeline.timeOf(head.position())

@@ -15,8 +15,8 @@ import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.store.Store;
 
 /**
- * The history of a space, if the spaces were built with {@code keepHistory()}. Otherwise only {@link #erase} works, and the other methods throw an
- * {@link IllegalStateException}.
+ * The history of a space. A store keeps it once any process has opened it with {@code keepHistory()}, and reading needs no setting. If the store
+ * keeps none and the space has none from before, only {@link #erase} works, and the other methods throw an {@link IllegalStateException}.
  *
  * <pre>{@code
  * SpaceHistory history = spaces.space("doc/42").history();
@@ -45,14 +45,14 @@ public final class SpaceHistory {
     }
 
     private Archive ready() {
-        if (!archive.isOn) {
+        archive.host.awaitStored(space);
+        if (!archive.hasHistory(space)) {
             throw new IllegalStateException(
                     archive.host.isClient()
                             ? "a client cannot read the history: build the spaces of the server with keepHistory(), and call"
                                     + " history() there, for example in a request of your application"
                             : "no history is kept: build the spaces with keepHistory()");
         }
-        archive.host.awaitStored(space);
         return archive;
     }
 
@@ -178,6 +178,7 @@ public final class SpaceHistory {
     /**
      * Gives all objects the values of an earlier version, and waits until that is stored. This is one new change: listeners and other processes get
      * it like any other, concurrent edits merge with it, and it can be undone by another restore. If it is refused, nothing is changed.
+     * Restores of one space take turns, also among processes, so two restores of one version count once.
      *
      * <p>These types cannot be restored: grow-only types, two-phase sets, bounded counters, maximum, minimum and stage registers, expiring maps, logs,
      * sketches, operation-based types such as trees, and types of the application. All others can, also when they are nested, and so can Yjs documents.
@@ -197,7 +198,7 @@ public final class SpaceHistory {
     public void restore(PastSpace version, Predicate<String> objects) {
         Objects.requireNonNull(objects, "objects");
         version.checkIsOf(space);
-        ready().host.change(space, replica -> ReplicaHost.of(replica).past().restore(version.replica, objects));
+        ready().restores.accept(space, replica -> ReplicaHost.of(replica).past().restore(version.replica, objects));
     }
 
     /** Drops the revisions before a time. Named versions stay, and so does the space as it was at that time. */

@@ -11,7 +11,8 @@
  *   <li>Every write is conditional on the index. So processes need no lock, and none can archive again what another has erased.
  *   <li>A failover may lose commits between any two calls. So a write of the archive is also conditional on the head that was read, and
  *       a snapshot on the index that lists its entries.
- *   <li>A named version is in the archive before it gets its name, so it survives a process that keeps no history.
+ *   <li>A process without a setting reads the {@code Retention} of the store before each snapshot.
+ *   <li>A named version is in the archive before it gets its name, so it survives a time in which no history is kept.
  *   <li>Each chapter follows another chapter, a state, or the empty space.
  * </ul>
  */

@@ -19,7 +19,11 @@ import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.memory.HeapBudget;
 import org.jspecify.annotations.Nullable;
 
-/** The options of open spaces. */
+/**
+ * The options of open spaces.
+ *
+ * @param history how long revisions are kept; zero turns the history off, and null leaves the choice to the store
+ */
 public record Settings(
         String name,
         boolean isClient,

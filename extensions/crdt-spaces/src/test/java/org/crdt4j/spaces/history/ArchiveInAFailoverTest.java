@@ -107,7 +107,7 @@ final class ArchiveInAFailoverTest {
     private static final class Database implements Archive.Host {
         final Store primary = new MemoryStore(() -> Instant.EPOCH, new Random(1));
         final Store standby = new MemoryStore(() -> Instant.EPOCH, new Random(1));
-        final Archive archive = new Archive(this, Duration.ofDays(1));
+        final Archive archive = new Archive(this, Duration.ofDays(1), this::change);
         int callsUntilFailover;
 
         Database(int callsUntilFailover) {

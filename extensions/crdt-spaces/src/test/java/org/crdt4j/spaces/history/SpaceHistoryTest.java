@@ -255,11 +255,16 @@ final class SpaceHistoryTest {
     }
 
     @Test
-    void maximumAge_thinsByItself() {
+    void maximumAge_thinsByItself_alsoIfAJobAsksForMore() {
         Running brief = processes.start(builder -> builder.keepHistory(Duration.ofSeconds(20)));
-        write(brief.space(NAME), 100, 1_000);
-        writeUntilASnapshot(brief.space(NAME));
-        writeUntilASnapshot(brief.space(NAME)); // it follows the thinning after the previous one
+        processes.start(SpacesBuilder::keepHistory);
+        assertKeepsTwentySeconds(brief.space(NAME));
+    }
+
+    private void assertKeepsTwentySeconds(Space writer) {
+        write(writer, 100, 1_000);
+        writeUntilASnapshot(writer);
+        writeUntilASnapshot(writer); // it follows the thinning after the previous one
 
         long last = seconds.get() - 1_000;
         assertThrows(NoSuchElementException.class, () -> history.at(30));
@@ -267,8 +272,39 @@ final class SpaceHistoryTest {
     }
 
     @Test
-    void withoutTheSetting_nothingIsKept_andTurningItOnLaterWorks() {
+    void processWithoutTheSetting_keepsAndReadsTheHistory_alsoIfItWasStartedFirst() {
+        Space atJob = processes.start(SpacesBuilder::stopHistory).space(NAME);
+        processes.start(SpacesBuilder::keepHistory);
+        writeUntilASnapshot(atJob);
+        writeUntilASnapshot(processes.start().space(NAME));
+
+        assertEquals(countdown(seconds.get() - 1_000, 1), allNumbers(20));
+        assertEquals(2, valueOf(processes.start().space(NAME).history().at(2)));
+    }
+
+    @Test
+    void processWithoutTheSetting_thinsByTheAgeOfTheStore() {
+        processes.start(builder -> builder.keepHistory(Duration.ofSeconds(20)));
+        assertKeepsTwentySeconds(processes.start().space(NAME));
+    }
+
+    @Test
+    void stoppedHistory_keepsNoMore_andTheEarlierOneCanBeReadAndErased() {
         Space plain = processes.start().space(NAME);
+        writeUntilASnapshot(plain);
+        processes.start(SpacesBuilder::stopHistory);
+        writeUntilASnapshot(plain);
+
+        assertEquals(2, valueOf(plain.history().at(2)));
+        assertThrows(NoSuchElementException.class, () -> plain.history().at(snapshotPosition() - 1));
+        plain.history().erase();
+        assertEquals(List.of(), marks());
+        assertThrows(IllegalStateException.class, () -> plain.history().revisions(1));
+    }
+
+    @Test
+    void withoutAHistory_nothingIsKept_andTurningItOnLaterWorks() {
+        Space plain = processes.start(SpacesBuilder::stopHistory).space(NAME);
         writeUntilASnapshot(plain);
         write(plain, 2, 1);
         assertEquals(List.of(), marks());
@@ -394,9 +430,9 @@ final class SpaceHistoryTest {
     }
 
     @Test
-    void erase_alsoWorksWithoutTheSetting_andWithCompression() {
+    void erase_alsoWorksWithoutAHistory_andWithCompression() {
         Space plain = processes
-                .start(builder -> builder.codec(Codec.standard().compressed()))
+                .start(builder -> builder.stopHistory().codec(Codec.standard().compressed()))
                 .space(NAME);
         plain.history().erase();
         writeAndRemoveSecrets(plain);
