@@ -68,7 +68,7 @@ spec:
             httpGet:
               path: /actuator/health/liveness
               port: 8080
-            failureThreshold: 60
+            failureThreshold: 60 # 120 s; keep it well above crdt4j.node.catch-up-timeout
             periodSeconds: 2
           livenessProbe:
             httpGet:

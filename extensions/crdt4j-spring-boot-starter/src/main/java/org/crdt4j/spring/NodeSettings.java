@@ -65,7 +65,9 @@ final class NodeSettings {
         if (settings.retireManually()) {
             builder.retireManually();
         }
-        if (settings.joinOnly()) {
+        if (settings.joinOnly() == null) {
+            builder.joinOnlyWithDiscovery(); // a registry that cannot be reached looks like one without instances
+        } else if (settings.joinOnly()) {
             builder.joinOnly();
         }
         if (settings.advertise() != null) {

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Finds unresolved variables in the value of a property. Spring binds such a variable as ordinary text. */
 final class Placeholders {
@@ -18,6 +20,46 @@ final class Placeholders {
     /** Returns the first placeholder of Spring in a text. */
     static Optional<String> firstIn(String text) {
         return OF_SPRING.matcher(text).results().map(MatchResult::group).findFirst();
+    }
+
+    /**
+     * Returns the name of the first variable in a text that is empty although its placeholder has no default. It follows the values and the
+     * defaults that apply. Spring must have resolved the text before, since that refuses a placeholder which refers to itself.
+     */
+    static Optional<String> firstEmptyIn(String text, ConfigurableEnvironment environment) {
+        int start = text.indexOf("${");
+        int end = start < 0 ? -1 : indexOutsideBraces(text, start + 2, '}');
+        if (end < 0) {
+            return Optional.empty();
+        }
+        String inner = text.substring(start + 2, end);
+        int colon = indexOutsideBraces(inner, 0, ':');
+        String name = environment.resolvePlaceholders(colon < 0 ? inner : inner.substring(0, colon));
+        Optional<String> value = environment.getPropertySources().stream()
+                .map(source -> source.getProperty(name))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(Object::toString);
+        if (colon < 0 && value.filter(String::isBlank).isPresent()) {
+            return Optional.of(name);
+        }
+        return firstEmptyIn(value.orElse(colon < 0 ? "" : inner.substring(colon + 1)), environment)
+                .or(() -> firstEmptyIn(text.substring(end + 1), environment));
+    }
+
+    private static int indexOutsideBraces(String text, int from, char wanted) {
+        int depth = 0;
+        for (int index = from; index < text.length(); index++) {
+            char next = text.charAt(index);
+            if (next == wanted && depth == 0) {
+                return index;
+            } else if (next == '{') {
+                depth++;
+            } else if (next == '}') {
+                depth--;
+            }
+        }
+        return -1;
     }
 
     /** Returns whether a text has a variable in the syntax of Kubernetes or of a shell. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /**
@@ -39,7 +40,8 @@ final class StorageDirectory {
      * Returns the directory to open, and warns if the data is not safe there.
      *
      * @param bound the path that Spring has made of the property
-     * @throws IllegalStateException if a new storage would be in a folder that is named like a placeholder
+     * @throws IllegalStateException if a new storage would be in a folder that is named like a placeholder, in one that an empty
+     *     variable has chosen, or in the class path
      */
     static Path choose(Path bound, Environment environment) {
         String text = textIn(Binder.get(environment)).orElseGet(bound::toString);
@@ -55,11 +57,21 @@ final class StorageDirectory {
         boolean mayBeResource = !URL_PREFIX.matcher(text).lookingAt() && bound.isAbsolute() && Files.exists(bound);
         Path written = mayBeResource ? Path.of(text).normalize() : bound;
         if (text.startsWith("classpath:")) {
+            if (!hasStorage(bound)) {
+                throw new SettingException(
+                        "The directory in " + PROPERTY
+                                + " is in the class path, where the next build or container would delete"
+                                + " the storage",
+                        "Set " + PROPERTY + " to an absolute path on a volume",
+                        null);
+            }
             warnOfResources(bound, "move " + FILES + " to another directory, and name that in " + PROPERTY);
         } else if (!isSame(written, bound) && hasStorage(bound)) {
             warnOfResources(bound, howToMoveTo(written));
             return bound;
-        } else if (SHELL_SYNTAX.matcher(text).find()) {
+        }
+        checkVariables(written, environment);
+        if (SHELL_SYNTAX.matcher(text).find()) {
             warn(
                     written,
                     "because a tilde, a dash, quotes and blanks in " + PROPERTY + " are part of the name. Stop the"
@@ -70,16 +82,28 @@ final class StorageDirectory {
         return written;
     }
 
-    /** Warns if the replica has no storage because a variable is empty. A placeholder with an empty default shows that this is meant. */
-    static void warnOfEmptyVariable(Environment environment) {
-        String unresolved = unresolvedText(environment);
-        if (Placeholders.firstIn(unresolved).equals(Optional.of(unresolved))) {
-            LOGGER.log(
-                    Level.WARNING,
-                    "the replica has no storage, because " + unresolved + " in " + PROPERTY + " is empty; give that"
-                            + " variable a directory, or write " + unresolved.replace("}", ":}")
-                            + " if it may be empty");
-        }
+    /** Returns the variable in the property that is empty, unless a default in its placeholder shows that it may be. */
+    static Optional<String> emptyVariableIn(Environment environment) {
+        return Placeholders.firstEmptyIn(unresolvedText(environment), (ConfigurableEnvironment) environment);
+    }
+
+    static SettingException refusalOf(String variable, String consequence) {
+        return new SettingException(
+                "The placeholder ${" + variable + "} in " + PROPERTY + " is empty, so " + consequence,
+                "Give that variable a value. If it may be empty, write ${" + variable + ":} in " + PROPERTY,
+                null);
+    }
+
+    private static void checkVariables(Path directory, Environment environment) {
+        emptyVariableIn(environment).ifPresent(variable -> {
+            if (!hasStorage(directory)) {
+                throw refusalOf(variable, "a new storage would be in '" + directory.toAbsolutePath() + "'");
+            }
+            warn(
+                    directory,
+                    "because the placeholder ${" + variable + "} is empty. Stop the application, move " + FILES
+                            + " to the directory that you mean, and set that variable");
+        });
     }
 
     private static void warnOfResources(Path directory, String remedy) {

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
@@ -160,7 +161,11 @@ final class WrittenKeys {
 
     private static Binder binderOf(List<PropertySource<?>> sources, Environment environment) {
         return new Binder(
-                ConfigurationPropertySources.from(sources), new PropertySourcesPlaceholdersResolver(environment));
+                ConfigurationPropertySources.from(sources),
+                new PropertySourcesPlaceholdersResolver(environment),
+                null,
+                null,
+                new UnitsOfTimes(BindHandler.DEFAULT, environment));
     }
 
     /** Returns the sources that can list their properties, in the order of their precedence. */

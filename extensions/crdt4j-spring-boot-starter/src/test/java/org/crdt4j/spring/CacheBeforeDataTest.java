@@ -47,6 +47,7 @@ final class CacheBeforeDataTest {
                 "crdt4j.cache.enabled=true",
                 "crdt4j.storage.directory=" + directory,
                 "crdt4j.node.join-only=true",
+                "crdt4j.node.start-without-data=true",
                 "crdt4j.node.catch-up-timeout=0s");
         CacheManager caches = application.getBean(CacheManager.class);
         caches.getCache("rates").get("tax", () -> 19);
@@ -63,7 +64,7 @@ final class CacheBeforeDataTest {
         try (Replica again = Replica.builder("crdt4j")
                 .storage(DurableStorage.open(directory))
                 .open()) {
-            assertTrue(again.version().isEmpty(), "a node would take any change for the data of its cluster");
+            assertTrue(again.version().isEmpty(), "the cache has written before the data was there");
         }
     }
 

@@ -59,6 +59,7 @@ final class LossAtShutdownTest {
                     .properties(
                             "spring.config.name=none",
                             "logging.pattern.console=%p %m%n",
+                            "crdt4j.node.start-without-data=true",
                             "crdt4j.node.catch-up-timeout=0s",
                             "crdt4j.node.close-timeout=100ms")
                     .run(arguments);

@@ -163,6 +163,7 @@ final class RolloutTest {
                             "crdt4j.node.cluster=rollout-"
                                     + ProcessHandle.current().pid(),
                             "crdt4j.node.listen=" + address,
+                            "crdt4j.node.start-without-data=true",
                             "crdt4j.node.catch-up-timeout=100ms",
                             "crdt4j.node.seeds=" + String.join(",", seeds))
                     .redirectError(ProcessBuilder.Redirect.INHERIT)

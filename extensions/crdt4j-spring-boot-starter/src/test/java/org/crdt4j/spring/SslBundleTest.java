@@ -52,6 +52,7 @@ final class SslBundleTest {
                         Secured.class,
                         "crdt4j.name=shop",
                         "crdt4j.node.ssl-bundle=nodes",
+                        "crdt4j.node.start-without-data=true",
                         "crdt4j.node.catch-up-timeout=200ms",
                         "crdt4j.node.seeds=" + peer.address())) {
             GossipNode node = application.getBean(GossipNode.class);
@@ -71,6 +72,7 @@ final class SslBundleTest {
                         "crdt4j.node.ssl-bundle=shared",
                         "crdt4j.node.shared-certificate=shop",
                         "crdt4j.node.join-only=true",
+                        "crdt4j.node.start-without-data=true",
                         "crdt4j.node.catch-up-timeout=1ms");
                 Replica replica = Replica.builder("pod").open()) {
             GossipNode node = application.getBean(GossipNode.class);

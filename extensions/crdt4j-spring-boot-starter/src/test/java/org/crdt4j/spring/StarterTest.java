@@ -178,7 +178,11 @@ final class StarterTest {
         try (ConfigurableApplicationContext first = Application.start(Nothing.class, secret);
                 ConfigurableApplicationContext second = Application.start(Nothing.class, secret, seed(first));
                 ConfigurableApplicationContext stranger = Application.start(
-                        Nothing.class, seed(first), "crdt4j.node.catch-up-timeout=0s", "crdt4j.name=stranger")) {
+                        Nothing.class,
+                        seed(first),
+                        "crdt4j.node.start-without-data=true",
+                        "crdt4j.node.catch-up-timeout=0s",
+                        "crdt4j.name=stranger")) {
             assertTrue(second.getBean(GossipNode.class).awaitPeers(1, LONG));
             assertFalse(stranger.getBean(GossipNode.class).awaitPeers(1, Duration.ofMillis(50)));
         }

@@ -11,6 +11,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.replica.Replica;
@@ -133,12 +134,44 @@ final class StorageDirectoryTest {
         log.assertTotal(2);
     }
 
+    private void assertRefused(String reason, Map<String, Object> properties) {
+        RuntimeException refusal = assertThrows(RuntimeException.class, () -> visit(properties));
+        assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
+    }
+
+    private static Map<String, Object> withEmptyVariable(String directory) {
+        return Map.of(
+                StorageDirectory.PROPERTY, directory, "SHOP_VOLUME", "", "shop.home", "${SHOP_VOLUME}", "SHOP", "shop");
+    }
+
     @Test
-    void emptyVariable_getsAWarningUnlessItsDefaultIsEmpty() throws IOException {
+    void emptyVariable_isRefusedUnlessItHasADefaultOrIsNotUsed() throws IOException {
+        for (String directory : List.of(
+                "${SHOP_VOLUME}",
+                "${shop.home}",
+                "${OTHER_VOLUME:${SHOP_VOLUME}}",
+                root + "/${SHOP}/${SHOP_VOLUME}/crdt")) {
+            assertRefused("${SHOP_VOLUME} in crdt4j.storage.directory is empty", withEmptyVariable(directory));
+        }
+        assertFalse(Files.exists(root.resolve("shop")));
+
         visit("${SHOP_VOLUME:}");
+        visit(withEmptyVariable("${SHOP_VOLUME:}"));
+        visit(withEmptyVariable(root.toUri() + "${SHOP:${SHOP_VOLUME}}"));
         log.assertTotal(0);
-        visit(Map.of(StorageDirectory.PROPERTY, "${SHOP_VOLUME}", "SHOP_VOLUME", ""));
-        log.assertCount(1, "has no storage, because ${SHOP_VOLUME}");
+    }
+
+    @Test
+    void storageThatAnEmptyVariableHasChosen_isOpenedWithAWarning() throws IOException {
+        add(volume(), 10);
+        assertEquals(11, visit(withEmptyVariable("${SHOP_VOLUME}" + volume())));
+        log.assertCount(1, "${SHOP_VOLUME} is empty");
+    }
+
+    @Test
+    void newStorageInTheClassPath_isRefused() throws IOException {
+        Files.createDirectories(root.resolve("classes/db"));
+        assertRefused("is in the class path", Map.of(StorageDirectory.PROPERTY, "classpath:db"));
     }
 
     @Test

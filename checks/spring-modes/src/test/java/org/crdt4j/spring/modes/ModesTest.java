@@ -82,7 +82,8 @@ final class ModesTest {
             registry.setBroken(true);
             List<String> settings = new ArrayList<>(registry.arguments("discovery"));
             settings.add("--crdt4j.node.cluster=" + cluster);
-            settings.add("--crdt4j.node.join-only=true");
+            settings.add("--crdt4j.node.start-without-data=true");
+            settings.add("--crdt4j.node.catch-up-timeout=5s");
             settings.add("--eureka.client.registry-fetch-interval-seconds=1");
             try (ShopProcess shop = new ShopProcess(ShopProcess.jvm(Shop.class), folder, "early", settings)) {
                 Http http = shop.awaitStart();

@@ -70,6 +70,7 @@ final class ShopTest {
                         "management.endpoint.health.group.liveness.include=livenessState,crdt4j",
                         "management.endpoints.web.exposure.include=health,metrics",
                         "crdt4j.node.seeds=" + peer.address(),
+                        "crdt4j.node.start-without-data=true",
                         "crdt4j.node.catch-up-timeout=0s",
                         "crdt4j.spaces.enabled=true",
                         "crdt4j.spaces.endpoint.path=/spaces",
