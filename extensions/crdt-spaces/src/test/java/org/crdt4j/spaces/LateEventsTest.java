@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.events.Cases;
 import org.crdt4j.events.Feed;
 import org.crdt4j.events.Lateness;
-import org.crdt4j.events.Stock;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Line;
@@ -208,31 +207,6 @@ final class LateEventsTest {
                 sync(device);
                 feed(device.space(NAME)).upkeep();
                 assertTrue(device.space(NAME).plainValue("feed").isEmpty());
-            }
-        }
-    }
-
-    @Test
-    void device_settlesOnlyByTheTimeThatItsServerHasTold() {
-        try (Devices devices = new Devices()) {
-            Devices.Server server = devices.server(store, this::timed, endpoint -> endpoint.clock(now::get));
-            Cable cable = new Cable(server.endpoint());
-            try (Spaces device = device(new MemoryStore(), cable)) {
-                Stock stock =
-                        Stock.of(device.space(NAME), "stock", Lateness.of(Duration.ofHours(1)), Duration.ofDays(1));
-                sync(device);
-                stock.order("tea", "o", 1, now.get());
-                cable.cut();
-                cable.skew = Duration.ofDays(365);
-                List<String> keys = new ArrayList<>();
-                stock.upkeep(Instant.MAX, (key, order) -> keys.add(key));
-                assertEquals(List.of(), keys);
-
-                now.set(FourSystems.LATER);
-                cable.mend();
-                sync(device);
-                stock.upkeep(Instant.MAX, (key, order) -> keys.add(key));
-                assertEquals(List.of("stock/tea/o/oversold"), keys);
             }
         }
     }

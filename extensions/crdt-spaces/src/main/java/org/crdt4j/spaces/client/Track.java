@@ -92,9 +92,6 @@ final class Track {
     /** Whether {@link #mayWrite} is from an answer on the latest connection. */
     volatile boolean knowsAccess;
 
-    /** Whether the latest answer since the start of the app has said that the user may only read. */
-    volatile boolean isReader;
-
     boolean isDenied;
     boolean hasSynced;
 

@@ -6,7 +6,9 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +30,7 @@ import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.systems.FourSystems;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** The classes for late events at devices that may only read, or whose clocks are wrong. */
 final class EventsAtDevicesTest {
@@ -69,47 +72,41 @@ final class EventsAtDevicesTest {
         });
     }
 
-    private void assertUpkeepWritesNothing(Space space) {
-        assertEquals(List.of(), new FourSystems(space).upkeep(now));
-        assertEquals(List.of(), Cases.of(space, "payments", LATENESS, ofDays(1)).rejectOverdue(ofMinutes(1), now));
-        assertFalse(space.sync().status().hasUnsent());
-    }
-
-    private static void assertUpkeepWithoutActionsWritesNothing(Space space) {
+    private static void assertUpkeepWritesNothing(Space space) {
         feed(space).upkeep();
         LatestValues.of(space, "positions", LATENESS, ofDays(1)).upkeep();
         assertFalse(space.sync().status().hasUnsent());
     }
 
-    /** The device cannot tell a writer from a reader then. */
-    private Devices.Device runActionAfterAnOfflineStart() {
-        Processes.stored(atServer, () -> {
-            Cases<Integer> payments = Cases.of(atServer, "payments", LATENESS, ofDays(1));
-            payments.open("paid", 1, List.of("bank"), now);
-            payments.confirm("paid", "bank", now);
-        });
+    private void assertRefusesActions(Space space) {
+        Cases<Integer> payments = Cases.of(space, "payments", LATENESS, ofDays(1));
+        Stock stock = Stock.of(space, "stock", LATENESS, ofDays(1));
+        List<Executable> calls = List.of(
+                () -> payments.upkeep((key, payment) -> fail(key)),
+                () -> payments.withRefunds((key, refund) -> fail(key)).upkeep((key, payment) -> fail(key)),
+                () -> payments.rejectOverdue(ofMinutes(1), now),
+                () -> stock.upkeep(now, (key, order) -> fail(key)));
+        for (Executable call : calls) {
+            String message = assertThrows(IllegalStateException.class, call).getMessage();
+            assertTrue(message.contains("at the server"), message);
+        }
+        assertFalse(space.sync().status().hasUnsent());
+    }
+
+    @Test
+    void device_leavesTheActionsToItsServer_alsoAfterAnOfflineStart() {
+        recordEvents();
+        now = FourSystems.LATER;
         Devices.Device first = start();
-        first.synced(NAME);
+        assertRefusesActions(first.synced(NAME));
         first.spaces().close();
         cable.cut();
         Devices.Device second = start();
-        List<String> keys = new CopyOnWriteArrayList<>();
-        Cases.of(second.space(NAME), "payments", LATENESS, ofDays(1)).upkeep((key, payment) -> keys.add(payment.id()));
-        assertEquals(List.of("paid"), keys);
+        assertRefusesActions(second.space(NAME));
         second.goOnline();
-        return second;
-    }
+        second.synced(NAME);
 
-    @Test
-    void writer_runsActionsAfterAnOfflineStart() {
-        runActionAfterAnOfflineStart().synced(NAME);
-        assertEquals(0, Cases.of(atServer, "payments", LATENESS, ofDays(1)).dueActions());
-    }
-
-    @Test
-    void readerThatRunsActionsBeforeItKnowsItsAccess_isRefused() {
-        devices.access.put("ann " + NAME, Access.READ);
-        runActionAfterAnOfflineStart().await(NAME, SyncStatus.State.REFUSED);
+        Processes.stored(atServer, () -> assertEquals(FourSystems.ACTIONS, new FourSystems(atServer).upkeep(now)));
     }
 
     @Test
@@ -120,7 +117,7 @@ final class EventsAtDevicesTest {
             now = time;
             cable.cut();
             Devices.Device reader = start();
-            assertUpkeepWithoutActionsWritesNothing(reader.space(NAME));
+            assertUpkeepWritesNothing(reader.space(NAME));
             reader.goOnline();
             assertUpkeepWritesNothing(reader.synced(NAME));
             reader.await(NAME, SyncStatus.State.STORED);
@@ -153,7 +150,7 @@ final class EventsAtDevicesTest {
         devices.access.put("ann " + NAME, Access.READ);
         device.goOnline();
         device.await(NAME, SyncStatus.State.STORED);
-        assertUpkeepWithoutActionsWritesNothing(device.space(NAME));
+        assertUpkeepWritesNothing(device.space(NAME));
         assertUpkeepWritesNothing(device.synced(NAME));
     }
 
