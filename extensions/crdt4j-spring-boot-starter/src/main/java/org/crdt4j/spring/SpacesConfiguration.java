@@ -89,6 +89,8 @@ class SpacesConfiguration {
             builder.keepHistory(settings.keepHistoryFor());
         } else if (settings.keepHistory()) {
             builder.keepHistory();
+        } else if (settings.stopHistory()) {
+            builder.stopHistory();
         }
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         Spaces spaces = builder.open();

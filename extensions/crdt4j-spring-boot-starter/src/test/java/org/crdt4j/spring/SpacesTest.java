@@ -21,6 +21,7 @@ import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.history.SpaceHistory;
 import org.crdt4j.spring.cache.ReplicatedCacheManager;
 import org.crdt4j.spring.snippets.Carts;
 import org.crdt4j.spring.snippets.Order;
@@ -34,6 +35,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -141,6 +143,42 @@ final class SpacesTest {
                 .codec(Codec.builder().register(Order.class, 100).build())
                 .keepHistory()
                 .open();
+    }
+
+    private static boolean hasHistoryWith(String setting) {
+        try (ConfigurableApplicationContext context =
+                Application.start(Shop.class, "file=history.db", "crdt4j.spaces.enabled=true", setting)) {
+            SpaceHistory history = context.getBean(Spaces.class).space("plan").history();
+            try {
+                return history.latest().revision() == 0;
+            } catch (IllegalStateException none) {
+                return false;
+            }
+        }
+    }
+
+    @Test
+    void history_staysOn_untilItIsStopped() {
+        assertEquals(
+                List.of(true, true, false),
+                List.of(
+                        hasHistoryWith("crdt4j.spaces.keep-history-for=90d"),
+                        hasHistoryWith("crdt4j.spaces.keep-history=false"),
+                        hasHistoryWith("crdt4j.spaces.stop-history=true")));
+    }
+
+    @Test
+    void keepingAndStoppingTheHistory_failsTheStart() {
+        RuntimeException failure = assertThrows(
+                RuntimeException.class,
+                () -> Application.start(
+                        Shop.class,
+                        "file=history.db",
+                        "crdt4j.spaces.enabled=true",
+                        "crdt4j.spaces.keep-history=true",
+                        "crdt4j.spaces.stop-history=true"));
+        String reason = NestedExceptionUtils.getMostSpecificCause(failure).getMessage();
+        assertTrue(reason.contains("stop-history contradicts"), reason);
     }
 
     @Test
