@@ -94,6 +94,18 @@ public enum BrokenRules {
         }
     },
 
+    DEPENDENCIES_IGNORED("a transaction does not wait for what its author had of its objects") {
+        @Override
+        SyncRules rules() {
+            return new SyncRules() {
+                @Override
+                public boolean lacksDependency(long named, long known) {
+                    return false;
+                }
+            };
+        }
+    },
+
     SENT_APART("an answer brings one by one what was changed together") {
         @Override
         SyncRules rules() {

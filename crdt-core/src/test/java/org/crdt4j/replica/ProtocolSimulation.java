@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -41,7 +42,6 @@ final class ProtocolSimulation {
 
     /* draws which site runs which version of the application; null if all run the same */
     private final @Nullable Random versions;
-    private boolean hasWaitedForTypes;
 
     /* draws who ends and gives its identity to whom; null if all replicas have a storage, and are back */
     private final @Nullable Random successions;
@@ -106,7 +106,7 @@ final class ProtocolSimulation {
         }
         newTypes = versions == null ? Set.of() : drawNewTypes(versions);
         for (int site = 0; site < plan.sites(); site++) {
-            addSite().mayWrite = true;
+            addSite();
         }
     }
 
@@ -119,14 +119,9 @@ final class ProtocolSimulation {
         return new ProtocolSimulation(seed, rules, reusesIdentity, Cast.ALIKE).run();
     }
 
-    /**
-     * Runs one schedule in which some replicas lack types that others have, and are started again with another version. Returns whether
-     * a copy stayed incomplete until one replica had the types again.
-     */
-    static boolean runMixed(long seed) {
-        ProtocolSimulation schedule = new ProtocolSimulation(seed, new SyncRules(), false, Cast.OF_TWO_VERSIONS);
-        schedule.run();
-        return schedule.hasWaitedForTypes;
+    /** Runs one schedule in which some replicas lack types that others have, and are started again with another version. */
+    static SimulatedTotals runMixed(long seed) {
+        return new ProtocolSimulation(seed, new SyncRules(), false, Cast.OF_TWO_VERSIONS).run();
     }
 
     /** Runs one schedule with texts among the objects. */
@@ -200,9 +195,10 @@ final class ProtocolSimulation {
     private void settleMixed() {
         clear();
         VersionVector version = VersionVector.empty();
-        // If no replica can read an object, a copy may stay incomplete. One replica with the type has to be enough.
+        // A limit of the protocol: if no replica can read an object, none can join its messages into one state, so a
+        // copy may stay
+        // incomplete. One replica with the type has to be enough. FirstCopyFromAnOldNodeTest shows such a case.
         if (!areEqualAfterTalking() && hasObjectThatNoneCanRead()) {
-            hasWaitedForTypes = true;
             SimulatedSite first = sites.get(0);
             first.useVersionWithout(Set.of());
             first.restart();
@@ -268,6 +264,7 @@ final class ProtocolSimulation {
                 successions);
         sites.add(site);
         site.isMixed = versions != null;
+        site.isLedgerKnownToAll = Collections.disjoint(newTypes, SimulatedLedger.TYPES);
         if (backups != null) {
             site.expectBackups();
         }
@@ -298,13 +295,13 @@ final class ProtocolSimulation {
             clockErrors[jumps.nextInt(sites.size())] = WrongClocks.drawError(jumps);
         }
         SimulatedSite site = any();
-        if (carts != null && site.mayWrite) {
+        if (carts != null) {
             nowMillis += carts.drawPause();
             carts.act(site.replica());
         }
         double choice = random.nextDouble();
         if (choice < 0.35) {
-            if (site.mayWrite && step / 60 % 3 < 2) {
+            if (step / 60 % 3 < 2) {
                 if (random.nextInt(5) > 0) {
                     site.act(random);
                 } else {
@@ -386,7 +383,7 @@ final class ProtocolSimulation {
         int choice = drawing.nextInt(40);
         if (choice < 2) {
             site.backUp();
-        } else if (choice == 2 && site.mayWrite && site.hasBackup()) {
+        } else if (choice == 2 && site.hasBackup()) {
             SimulatedSite witness = other(site);
             for (int round = 0; round < 4; round++) {
                 exchange(site, witness);
@@ -453,7 +450,6 @@ final class ProtocolSimulation {
         if (reaction.replies().hasNext()) {
             replies.add(new Answer(flight.from, flight.to, reaction.replies()));
         }
-        site.mayWrite |= site.replica().stats().answersCompleted() > 0;
         site.check();
     }
 
@@ -549,6 +545,8 @@ final class ProtocolSimulation {
         }
     }
 
+    /* A limit of the model: a write whose only holder has lost its storage is gone, and the history cannot tell whether another replica had
+     * got it. So after a crash it demands only the writes of the identities that still exist. */
     private void checkAgreement() {
         Set<ReplicaId> living = sites.stream()
                 .filter(site -> successions == null || crashes == 0) // who had it of one that ended may have crashed

@@ -117,8 +117,8 @@ class ProtocolSimulationTest {
     @EnumSource(BrokenRules.class)
     @Tag("long")
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
-        // Few schedules show this one, so the search begins near the first that does.
-        long first = broken == BrokenRules.RETIRED_COUNTED_TWICE ? 600 : 0;
+        // Few schedules show this one, so the search begins near one that does.
+        long first = broken == BrokenRules.RETIRED_COUNTED_TWICE ? 780 : 0;
         for (long seed = first; seed < first + BROKEN_SCHEDULES; seed++) {
             try {
                 ProtocolSimulation.run(seed, broken.rules(), broken == BrokenRules.IDENTITY_REUSED);

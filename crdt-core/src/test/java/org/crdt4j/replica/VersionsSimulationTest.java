@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import org.crdt4j.house.Scale;
@@ -16,13 +15,6 @@ import org.junit.jupiter.api.Test;
 class VersionsSimulationTest {
 
     private static final long[] SEEDS = Scale.seeds(20);
-
-    /* This is a known limit, which the page on changing classes states. */
-    @Test
-    @Tag("long")
-    void whileNoReplicaCanReadAnObject_aFirstCopyCanStayIncomplete_untilOneCan() {
-        assertTrue(ProtocolSimulation.runMixed(640_221_908));
-    }
 
     @Test
     void whateverSomeCannotRead_isThereWhenAllCanReadIt() {

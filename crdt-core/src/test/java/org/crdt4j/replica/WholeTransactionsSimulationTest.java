@@ -28,6 +28,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * A replica makes transactions between any two messages of its answers, and while it encodes one without its lock. Messages are lost, repeated
  * and late. After each of them, the peer has every transaction whole or not at all.
+ *
+ * <p>There is one writer, so {@link ProtocolSimulationTest} has the transactions that build on the changes of a third replica. No object of a
+ * transaction is dropped, which is a limit of the promise: a scan may show such a transaction in parts.
  */
 @Tag("slow")
 final class WholeTransactionsSimulationTest {

@@ -32,7 +32,9 @@ final class ClusterSchedule {
     private final boolean reusesIdentity;
     private final SimulatedCluster<Participant.Real> cluster;
     private final Ledger ledger = new Ledger();
+    private final WholeTransactionsCheck wholeTransactions = new WholeTransactionsCheck();
     private final List<Checker> checkers = List.of(
+            wholeTransactions,
             new MonotonicVersionsCheck(),
             new NoResurrectionCheck(ledger),
             new CounterBoundsCheck(),
@@ -51,6 +53,9 @@ final class ClusterSchedule {
     /** Draws the writes that have a time, and further jumps of the clocks. Schedules with a broken rule have none of these either. */
     private final SplittableRandom timedWrites;
 
+    /** Draws the transactions. A schedule with a broken rule has them only if that rule is about transactions. */
+    private final @Nullable SplittableRandom bookings;
+
     private final @Nullable BrokenRules broken;
     private final int[] ports;
     private final boolean knowsAll;
@@ -66,6 +71,9 @@ final class ClusterSchedule {
         stops = new OrderlyStopCheck(cluster, sites);
         operator = broken == null ? new SplittableRandom(41 * seed + 13) : null;
         timedWrites = new SplittableRandom(43 * seed + 17);
+        boolean hasBookings =
+                broken == null || broken == BrokenRules.APPLIED_HALF || broken == BrokenRules.DEPENDENCIES_IGNORED;
+        bookings = hasBookings ? new SplittableRandom(47 * seed + 19) : null;
         this.broken = broken;
         cluster.faults = faults;
         cluster.balancer = balancer(seed);
@@ -153,6 +161,9 @@ final class ClusterSchedule {
             if (broken == null && site.isUp()) {
                 site.changeTimedValue(timedWrites);
             }
+            if (bookings != null && site.isUp()) {
+                site.book(bookings);
+            }
             if (faults.incidents().contains(Incident.RESTORED_BACKUP) && random.nextInt(10) == 0) {
                 site.makeBackup();
             }
@@ -162,8 +173,18 @@ final class ClusterSchedule {
         if (broken == null && faults.incidents().contains(Incident.CLOCK_JUMP) && timedWrites.nextInt(10) == 0) {
             happen(Incident.CLOCK_JUMP, site);
         }
-        cluster.run(Duration.ofMillis(random.nextInt(random.nextInt(10) == 0 ? 15_000 : 300)));
+        run(Duration.ofMillis(random.nextInt(random.nextInt(10) == 0 ? 15_000 : 300)));
         observe();
+    }
+
+    /* Half of a transaction may show only until the next frame, so that check follows each event of the cluster. */
+    private void run(Duration time) {
+        cluster.runUntil(
+                () -> {
+                    sites.stream().filter(SimulatedSite::isUp).forEach(wholeTransactions::observe);
+                    return false;
+                },
+                time);
     }
 
     /* Half of the stops hit the site that has just written or met a fault. The schedule goes on while the node waits. */
@@ -217,6 +238,7 @@ final class ClusterSchedule {
         }
     }
 
+    /* A limit of the model: a write that was only on a lost disk may or may not have reached a peer, so it may be there or not. */
     private void doubt() {
         ledger.doubt(entry -> sites.stream().anyMatch(site -> site.durable().get(entry.origin) >= entry.event));
     }
@@ -232,7 +254,7 @@ final class ClusterSchedule {
         long end = cluster.now + TIMEOUT.toNanos();
         do {
             while (cluster.now < end && !ConvergenceCheck.agree(sites)) {
-                cluster.run(Duration.ofSeconds(1));
+                run(Duration.ofSeconds(1));
             }
             cluster.run(Duration.ofSeconds(2)); // messages that a slow node sent before it stopped may still arrive
         } while (cluster.now < end && !ConvergenceCheck.agree(sites));

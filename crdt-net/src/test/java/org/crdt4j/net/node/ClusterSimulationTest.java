@@ -88,18 +88,12 @@ final class ClusterSimulationTest {
         }
     }
 
-    /* These schedules have no transactions and retire no replica; the simulation of the core covers the rules for that. */
+    /* These schedules retire no replica, and their objects fit into one message; the simulation of the core covers the rules for that. */
     @ParameterizedTest
     @EnumSource(
             value = BrokenRules.class,
             mode = EnumSource.Mode.EXCLUDE,
-            names = {
-                "APPLIED_HALF",
-                "SENT_APART",
-                "RETIRED_COUNTED_TWICE",
-                "RETIRED_TOO_EARLY",
-                "WAITING_TAKEN_FOR_DONE"
-            })
+            names = {"SENT_APART", "RETIRED_COUNTED_TWICE", "RETIRED_TOO_EARLY", "WAITING_TAKEN_FOR_DONE"})
     @Tag("long")
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
         // Few schedules reveal these two, so the search starts near the first one that does.

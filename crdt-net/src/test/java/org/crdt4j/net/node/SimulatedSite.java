@@ -209,6 +209,7 @@ final class SimulatedSite {
         values.put("prices", replica().map("prices").snapshot());
         values.put("notes", replica().text("notes").toString());
         values.put("tasks", replica().movableList("tasks").snapshot());
+        values.put("books", WholeTransactionsCheck.books(replica()));
         values.put("page", replica().richText("page").passages());
         for (int i = 0; i < SHORT_LIVED; i++) {
             values.put("short-lived-" + i, replica().set("short-lived-" + i).snapshot());
@@ -279,6 +280,11 @@ final class SimulatedSite {
             boolean acknowledged = attempt(() -> timed().update(key, register -> register.assign(key)));
             ledger.added(id, lastEvent(id), key, acknowledged);
         }
+    }
+
+    /** Makes a transaction, during which the power may fail. */
+    void book(RandomGenerator random) {
+        attempt(() -> replica().update(tx -> WholeTransactionsCheck.book(tx, random)));
     }
 
     private static void arrange(MovableList<Integer> tasks, int item, int value) {
