@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.internal.Registrations;
 import org.crdt4j.internal.Twins;
 import org.crdt4j.map.KeptReads;
 import org.crdt4j.platform.ObjectSizes;
@@ -238,6 +239,7 @@ public final class HeapSize {
                         type,
                         Enum.class,
                         Codec.class,
+                        Registrations.class,
                         CrdtType.class,
                         ReplicaSettings.class,
                         KeptReads.Reader.class,
