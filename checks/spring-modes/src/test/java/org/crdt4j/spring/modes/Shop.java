@@ -89,7 +89,9 @@ public class Shop {
     /** A filter is among the first beans. This one sets a default, which would replace the real value if the data were not there. */
     @Bean
     static Filter defaults(Replica replica) {
-        replica.<String, String>map("flags").computeIfAbsent("checkout", key -> "default");
+        if (!replica.map("flags").containsKey("checkout")) {
+            replica.map("flags").put("checkout", "default");
+        }
         return (request, response, chain) -> chain.doFilter(request, response);
     }
 
