@@ -11,6 +11,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.EnumHistory;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.host.ReplicaClasses;
 import org.junit.jupiter.api.Test;
 
 /** The cases of a sealed type follow their histories, whether or not the first version has registered them. */
@@ -87,7 +88,7 @@ class ChangedCasesTest {
                 .open();
         writer.document("document").write(written);
         writer.register("value").assign(written);
-        writer.checkedDeltasSince(reader.version()).forEach(reader::receive);
+        writer.deltasSince(reader.version()).forEach(reader::receive);
         assertEquals(written, writer.document("document").read(written.getClass()));
         assertEquals(expected, reader.document("document").read(expected.getClass()));
         assertEquals(Optional.of(expected), reader.register("value").value());
@@ -119,7 +120,7 @@ class ChangedCasesTest {
     }
 
     private static void send(Replica from, Replica to) {
-        from.checkedDeltasSince(to.version()).forEach(to::receive);
+        from.deltasSince(to.version()).forEach(to::receive);
     }
 
     @Test
@@ -159,10 +160,9 @@ class ChangedCasesTest {
         Replica newer = writing(histories(), newOrder(New.Speed.SLOW));
         Replica older = Replica.builder("older").open();
         var handle = older.document("order");
-        newer.deltasSince(older.version()).forEach(older::receive);
+        ReplicaClasses.uncheckedDeltasSince(newer, older.version()).forEach(older::receive);
         assertEquals(Set.of(new Old.Pickup()), handle.read(Old.Order.class).offered());
-        newer.register("other").assign("value");
-        send(newer, older);
+        older.receive(newer.capabilities());
         assertEquals(oldOrder(Old.Speed.SLOW, -1), handle.read(Old.Order.class));
     }
 

@@ -323,7 +323,7 @@ final class ClassConflictTest {
         Replica right = Replica.builder("right").codec(codec(Leg.class)).open();
         sender.register("flight").assign(FLIGHT);
 
-        for (byte[] message : sender.checkedDeltasSince(wrong.version())) {
+        for (byte[] message : sender.deltasSince(wrong.version())) {
             assertEquals("Swapped", wrong.receive(message).refusals().get(0).object());
             assertEquals(List.of(), right.receive(message).refusals());
         }

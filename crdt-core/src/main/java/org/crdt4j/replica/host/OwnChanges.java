@@ -92,7 +92,7 @@ public record OwnChanges(
                     "{0}: the unsent changes cannot be separated from their objects, so the work that is set aside also has content of others: {1}",
                     replica.name(),
                     unreadable.getMessage());
-            return replica.deltasSince(from.meet(neededOf(replica, from)));
+            return replica.parts().uncheckedDeltasSince(from.meet(neededOf(replica, from)));
         }
     }
 

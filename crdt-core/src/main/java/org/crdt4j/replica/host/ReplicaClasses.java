@@ -2,10 +2,12 @@
 package org.crdt4j.replica.host;
 
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.ClassConflict;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.replica.Replica;
@@ -22,6 +24,16 @@ public final class ReplicaClasses {
     /** Like {@link Replica#exportTo}, for a replica whose data may also have classes that it has not registered. */
     public static void export(Replica replica, ClassLayouts classes, Path file) {
         replica.parts().exportTo(file, classes);
+    }
+
+    /** Like {@link Replica#deltasSince}, without descriptions of classes, for a log that has one description for all its messages. */
+    public static List<byte[]> uncheckedDeltasSince(Replica replica, VersionVector seen) {
+        return replica.parts().uncheckedDeltasSince(seen);
+    }
+
+    /** Like {@link Replica#messagesSince}, without descriptions of classes, for a log that has one description for all its messages. */
+    public static Iterator<byte[]> uncheckedMessagesSince(Replica replica, VersionVector seen) {
+        return replica.parts().uncheckedMessagesSince(seen);
     }
 
     /**

@@ -220,7 +220,7 @@ public final class SharedLog {
             throw kept.get(0).reason(); // its messages cannot be told from those of other objects
         }
         RowFilter filter = new RowFilter(name -> ObjectNames.isInternal(name) || names.test(name));
-        Iterator<byte[]> whole = replica.messagesSince(VersionVector.empty());
+        Iterator<byte[]> whole = replica.parts().uncheckedMessagesSince(VersionVector.empty());
         return StreamSupport.stream(Spliterators.spliteratorUnknownSize(whole, Spliterator.ORDERED), false)
                 .flatMap(bytes -> Stream.ofNullable(filter.apply(decode(bytes))))
                 .map(message -> state.codec().encode(MessageFormat.INSTANCE, message))

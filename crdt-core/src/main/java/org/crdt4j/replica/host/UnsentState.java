@@ -134,8 +134,8 @@ public final class UnsentState {
                 kept.links().forEach(history.atomic()::add);
                 return true;
             });
-            return Optional.of(
-                    new Returning(copy.deltasSince(state.version()), messages.encodePlainly(kept.withoutGaps())));
+            return Optional.of(new Returning(
+                    copy.parts().uncheckedDeltasSince(state.version()), messages.encodePlainly(kept.withoutGaps())));
         }
     }
 
@@ -297,7 +297,7 @@ public final class UnsentState {
 
     private static List<byte[]> stateOf(Replica replica) {
         List<byte[]> all = new ArrayList<>();
-        replica.messagesSince(VersionVector.empty()).forEachRemaining(all::add);
+        replica.parts().uncheckedMessagesSince(VersionVector.empty()).forEachRemaining(all::add);
         return all;
     }
 

@@ -23,6 +23,7 @@ import org.crdt4j.crdt.WireOutput;
  */
 public record Profile(long tag, Set<Capability> capabilities, List<ClassLayout> classes) {
     private static final int TAG_BITS = 44;
+    private static final Set<Capability> ONLY_CLASSES = Set.of(Capability.CLASSES);
 
     /* many replicas may share a codec */
     private static final Map<Codec, Profile> KNOWN = Collections.synchronizedMap(new WeakHashMap<>());
@@ -79,9 +80,22 @@ public record Profile(long tag, Set<Capability> capabilities, List<ClassLayout> 
         if (encode(classes).length > codec.limits().maxMessageBytes() / 2) {
             classes = List.of();
         }
-        Set<Capability> all = EnumSet.allOf(Capability.class);
-        byte[] bytes = Codec.standard().encode(FORMAT, new Profile(0, all, classes));
-        return new Profile(Fingerprint.of(0, 0, bytes).high() >>> (Long.SIZE - TAG_BITS), all, classes);
+        return tagged(EnumSet.allOf(Capability.class), classes);
+    }
+
+    /** Returns a profile that only describes the classes of one message. */
+    static Profile partial(List<ClassLayout> classes) {
+        return tagged(ONLY_CLASSES, classes);
+    }
+
+    /** Whether it only describes the classes of one message, and so says nothing about the other classes of its owner. */
+    public boolean isPartial() {
+        return capabilities.equals(ONLY_CLASSES);
+    }
+
+    private static Profile tagged(Set<Capability> capabilities, List<ClassLayout> classes) {
+        byte[] bytes = Codec.standard().encode(FORMAT, new Profile(0, capabilities, classes));
+        return new Profile(Fingerprint.of(0, 0, bytes).high() >>> (Long.SIZE - TAG_BITS), capabilities, classes);
     }
 
     private static byte[] encode(List<ClassLayout> classes) {

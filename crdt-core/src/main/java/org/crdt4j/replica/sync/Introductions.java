@@ -9,7 +9,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.ClassConflict;
 import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -19,6 +22,7 @@ import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
+import org.crdt4j.replica.message.DescribedMessages;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.Profile;
 import org.crdt4j.replica.message.VersionMark;
@@ -39,10 +43,17 @@ public final class Introductions {
     private static final int MAX_PEERS = 1_024;
     private static final int MAX_TAGGED_DIGESTS = 16;
 
-    private record Known(List<Refusal> conflicts) {}
+    private record Known(List<Refusal> conflicts, Set<Integer> conflictingIds) {}
 
     /* a conflicting replica, with the number of its last event when it said so */
-    private record Barred(long lastEvent, Refusal conflict) {}
+    private record Barred(long lastEvent, Known peer) {
+
+        /* A partial profile without a conflict shows a correction only if it has the classes that conflicted. */
+        boolean isCorrectedIn(Profile profile) {
+            return !profile.isPartial()
+                    || profile.classes().stream().map(ClassLayout::id).toList().containsAll(peer.conflictingIds);
+        }
+    }
 
     private final String name;
     private final LocalIdentity identity;
@@ -61,6 +72,8 @@ public final class Introductions {
     private boolean hasMetNewPeer;
     private boolean hasMetKnownPeer;
 
+    private @Nullable DescribedMessages described;
+
     public Introductions(
             String name,
             LocalIdentity identity,
@@ -75,7 +88,7 @@ public final class Introductions {
         this.counters = counters;
         this.replies = replies;
         own = replies.profile();
-        same = new Known(List.of());
+        same = new Known(List.of(), Set.of());
         digestsToTag = own.classes().isEmpty() ? 0 : MAX_TAGGED_DIGESTS;
     }
 
@@ -102,17 +115,20 @@ public final class Introductions {
     /** Learns the profile of a peer, and then receives the enclosed message unless the classes conflict. */
     public Reaction receive(Message.Capabilities message, Supplier<Reaction> enclosed) {
         Known peer = learn(message.profile());
-        if (digestsToTag > 0) {
+        if (digestsToTag > 0 && !message.profile().isPartial()) {
             boolean isNew = met.add(message.sender());
             hasMetNewPeer |= isNew;
             hasMetKnownPeer |= !isNew;
         }
         Reaction reaction;
         if (peer.conflicts.isEmpty()) {
-            barred.remove(message.sender());
+            Barred entry = barred.get(message.sender());
+            if (entry != null && entry.isCorrectedIn(message.profile())) {
+                barred.remove(message.sender());
+            }
             reaction = enclosed.get();
         } else {
-            barred.put(message.sender(), new Barred(message.lastEvent(), peer.conflicts.get(0)));
+            barred.put(message.sender(), new Barred(message.lastEvent(), peer));
             reaction = refuse(peer);
         }
         return message.asks() ? Reactions.replyingFirst(announcement(false), reaction) : reaction;
@@ -121,7 +137,7 @@ public final class Introductions {
     private Known learn(Profile profile) {
         Known known = find(profile.tag());
         if (known == null) {
-            known = new Known(conflictsWith(profile));
+            known = compare(profile);
             if (known.conflicts.isEmpty()) {
                 onClasses.accept(profile.classes());
             }
@@ -133,12 +149,14 @@ public final class Introductions {
         return known;
     }
 
-    private List<Refusal> conflictsWith(Profile peer) {
-        return new ClassLayouts(own.classes())
-                .conflictsWith(new ClassLayouts(peer.classes())).stream()
+    private Known compare(Profile peer) {
+        List<ClassConflict> conflicts = new ClassLayouts(own.classes()).conflictsWith(new ClassLayouts(peer.classes()));
+        return new Known(
+                conflicts.stream()
                         .map(conflict -> new Refusal(
                                 conflict.here().name(), new IncompatibleTypeException(conflict.describeWith("a peer"))))
-                        .toList();
+                        .toList(),
+                conflicts.stream().map(conflict -> conflict.here().id()).collect(Collectors.toSet()));
     }
 
     private @Nullable Known find(long tag) {
@@ -164,19 +182,24 @@ public final class Introductions {
         if (peer != null && !peer.conflicts.isEmpty()) {
             return Reactions.replyingFirst(announcement(true), refuse(peer));
         }
-        return new Reaction(false, tag.isPresent() && peer == null ? enclosing(answer.get(), true) : answer.get());
+        return new Reaction(false, tag.isPresent() && peer == null ? enclosing(answer.get()) : answer.get());
     }
 
-    /**
-     * Returns messages that each carry the local announcement, since any of them can arrive first.
-     *
-     * @param wantsReply whether the first one asks for the peer's announcement
-     */
-    public Iterator<byte[]> enclosing(Iterator<byte[]> answer, boolean wantsReply) {
+    /** Returns a function that encloses messages in the description of their classes. It needs no lock. */
+    public UnaryOperator<List<byte[]>> describing() {
+        DescribedMessages messages = described == null ? new DescribedMessages(replies.state.codec()) : described;
+        described = messages;
+        ReplicaId sender = identity.id();
+        long lastEvent = identity.lastEvent();
+        return batch -> messages.describe(batch, sender, lastEvent);
+    }
+
+    /* Each message carries the local announcement, since any of them can arrive first. The first one asks for that of the peer. */
+    private Iterator<byte[]> enclosing(Iterator<byte[]> answer) {
         ReplicaId sender = identity.id();
         long lastEvent = identity.lastEvent();
         return new Iterator<>() {
-            private boolean asks = wantsReply;
+            private boolean asks = true;
 
             @Override
             public boolean hasNext() {
@@ -205,7 +228,7 @@ public final class Introductions {
         }
         if (received.version().get(origin) <= entry.lastEvent) {
             throw new IncompatibleTypeException(
-                    String.valueOf(entry.conflict.reason().getMessage()));
+                    String.valueOf(entry.peer.conflicts.get(0).reason().getMessage()));
         }
         /* an answer has brought its later events, so it may have been rolled back to a version that announces nothing */
         barred.remove(origin);

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.host.Housekeeping;
+import org.crdt4j.replica.host.ReplicaClasses;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.HeapEstimate;
 import org.crdt4j.spaces.cache.Replay;
@@ -166,7 +167,7 @@ final class Footprint {
     /** Returns the size of a full state, which it has to encode. */
     long encodedSize() {
         long sum = 0;
-        Iterator<byte[]> messages = replica.messagesSince(VersionVector.empty());
+        Iterator<byte[]> messages = ReplicaClasses.uncheckedMessagesSince(replica, VersionVector.empty());
         while (messages.hasNext()) {
             sum += messages.next().length;
         }

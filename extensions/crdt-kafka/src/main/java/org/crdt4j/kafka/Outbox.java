@@ -18,6 +18,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.host.ReplicaClasses;
 import org.crdt4j.spaces.cache.Confirmations;
 import org.jspecify.annotations.Nullable;
 
@@ -259,7 +260,8 @@ final class Outbox {
         VersionVector version = replica.version();
         long last = version.get(identity);
         VersionVector since = lost == null ? lowered(version, from) : lost;
-        Iterator<byte[]> messages = inbox.betweenRecords(inbox.paused(() -> replica.messagesSince(since)));
+        Iterator<byte[]> messages =
+                inbox.betweenRecords(inbox.paused(() -> ReplicaClasses.uncheckedMessagesSince(replica, since)));
         byte[] epochKey = lost == null ? null : ChangeKey.ofEpoch(identity, epochId); // it may have been truncated too
         writer.write(partition, epochKey, ChangeKey.ofChange(epochId, last), messages);
         synchronized (sendLock) {

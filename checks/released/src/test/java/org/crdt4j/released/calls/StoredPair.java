@@ -121,7 +121,7 @@ final class StoredPair implements Pair {
     private void copy(Replica sender, Replica receiver) {
         switch (dice.below(3)) {
             case 0 -> sender.deltasSince(receiver.version()).forEach(receiver::receive);
-            case 1 -> receiver.receiveAll(sender.checkedDeltasSince(receiver.version()));
+            case 1 -> receiver.receiveAll(sender.deltasSince(receiver.version()));
             default -> {
                 List<byte[]> questions = List.of(receiver.digest());
                 for (int round = 0; !questions.isEmpty(); round++) {

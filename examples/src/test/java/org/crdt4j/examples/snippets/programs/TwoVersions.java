@@ -25,8 +25,8 @@ public class TwoVersions {
                 Replica newer = Replica.builder("newer").codec(codec).open()) {
             older.document("job/1").write(new OldJob("Cork", 2));
             newer.document("job/2").write(new Job("Vigo", 1));
-            older.checkedDeltasSince(newer.version()).forEach(newer::receive);
-            newer.checkedDeltasSince(older.version()).forEach(older::receive);
+            older.deltasSince(newer.version()).forEach(newer::receive);
+            newer.deltasSince(older.version()).forEach(older::receive);
 
             Job first = newer.document("job/1").read(Job.class);
             OldJob second = older.document("job/2").read(OldJob.class);

@@ -17,6 +17,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.host.ReplicaClasses;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.threads.Shortage;
 import org.jspecify.annotations.Nullable;
@@ -328,7 +329,7 @@ public final class Unconfirmed {
     /* The fold has an author only if one user has made all its events. */
     private void fold() {
         ReplicaId identity = replica.id();
-        List<byte[]> messages = replica.deltasSince(versionInLog(identity, replica.version()));
+        List<byte[]> messages = ReplicaClasses.uncheckedDeltasSince(replica, versionInLog(identity, replica.version()));
         long lastEvent = replica.version().get(identity);
         beforeWriter.run();
         synchronized (this) {

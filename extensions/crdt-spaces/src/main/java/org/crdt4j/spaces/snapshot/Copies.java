@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.host.ReplicaClasses;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.log.LogRead;
@@ -66,7 +67,7 @@ public final class Copies {
     /** Returns the whole state of a replica as messages. */
     static List<byte[]> encode(Replica replica) {
         List<byte[]> state = new ArrayList<>();
-        replica.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
+        ReplicaClasses.uncheckedMessagesSince(replica, VersionVector.empty()).forEachRemaining(state::add);
         return state;
     }
 

@@ -38,7 +38,7 @@ public final class Transfer {
                 throw refusals.get(0).reason();
             }
             version = copy.version();
-            copy.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
+            ReplicaClasses.uncheckedMessagesSince(copy, VersionVector.empty()).forEachRemaining(state::add);
         }
         spaces.await(spaces.use(space, loaded -> {
             checkNotAhead(loaded, version, file);
