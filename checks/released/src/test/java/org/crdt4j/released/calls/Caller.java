@@ -77,6 +77,9 @@ final class Caller {
             boolean isPart = result instanceof Place
                     || result instanceof OpCrdt
                     || method.getName().startsWith("with");
+            if (target instanceof OpReplica && method.getName().equals("snapshot")) {
+                return SavedPair.messageIn((byte[]) result);
+            }
             return isPart ? callInside(result) : result;
         } finally {
             targets.remove(targets.size() - 1);

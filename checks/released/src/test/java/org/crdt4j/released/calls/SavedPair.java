@@ -104,8 +104,8 @@ final class SavedPair implements Pair {
         return HexFormat.of().formatHex(messageIn(codec.save(objects.get(side))));
     }
 
-    /* Release 1.4.0 saves the bare message. Later ones put it into a row without a writer, as wire-format.md describes it. */
-    private static byte[] messageIn(byte[] saved) {
+    /* Release 1.4.0 saves the bare message, also as a snapshot. Later ones put it into a row without a writer, as wire-format.md describes it. */
+    static byte[] messageIn(byte[] saved) {
         if (saved[0] != 2) {
             return saved;
         }
