@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The order of the components in the source code does not matter.
  *
  * <p>The history also applies where the record is read from or written to a document. There a component keeps the field with its first name,
- * and paths, plain values and change reports use that name. Put {@link #inDocuments} before the changes of such a record.
+ * and paths, plain values and change reports use that name. Put {@link #inDocuments} before the changes of such a record; a document refuses a record whose history has changes and lacks that call.
  *
  * <p>For a plain class, only {@link #renamed} is possible. Its fields have names like {@code Customer.city}, with the simple name of the
  * declaring class, so renaming a superclass is a change too.
@@ -136,10 +136,11 @@ public final class ClassHistory {
     }
 
     /**
-     * Declares that the following changes apply to documents in full. Put it directly after {@link #start}, unless release 0.3.0 or an
-     * earlier one has written documents with this record: then put it after the changes that the record had at that time.
+     * Declares that the following changes apply to documents in full. Put it directly after {@link #start}, unless documents have been
+     * written with this record while its history lacked the call: then put it after the changes that the record had at that time. If a
+     * history has changes and lacks this call, each read and write of its Java record in a document throws an {@link IllegalArgumentException}.
      *
-     * <p>Those releases ignored the history in documents. So a change before this line leaves the meaning of their documents as it was: the
+     * <p>A change before this line leaves the meaning of such documents as it was: the
      * default of an added component does not apply in a document, and a name that two components have had belongs to the later one. A
      * renamed register is written under both names. Stored values are not affected.
      *
@@ -232,6 +233,15 @@ public final class ClassHistory {
             }
         }
         throw new IllegalArgumentException("there is no component '" + name + "' at this point: " + this);
+    }
+
+    /** Returns whether there are changes, and nothing says what they mean in documents. */
+    boolean lacksInDocuments() {
+        return !isInDocuments
+                && parts.stream()
+                        .anyMatch(part -> part.isAdded()
+                                || part.fate() != Fate.PRESENT
+                                || part.names().size() > 1);
     }
 
     /** Returns the positions in the stored form, in order. */

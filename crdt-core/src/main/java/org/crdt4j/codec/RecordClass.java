@@ -34,6 +34,7 @@ record RecordClass(
         List<RecordPlace> places,
         List<RecordPlace> checkedPlaces,
         @Nullable PlainClass formerly,
+        boolean lacksInDocuments,
         AtomicBoolean hasWarned)
         implements KnownClass {
 
@@ -55,6 +56,7 @@ record RecordClass(
                 places,
                 places.stream().filter(RecordPlace::hasSpecificCollections).toList(),
                 description.isDataClass() ? PlainClass.formerly(type, id, known) : null,
+                known.lacksInDocuments(),
                 new AtomicBoolean());
     }
 

@@ -94,6 +94,13 @@ final class RegisteredChanges implements DeclaredChanges, Registrations {
                 .toList();
     }
 
+    @Override
+    public boolean lacksInDocuments(Class<?> record) {
+        return byClass.get(record) instanceof RecordClass known
+                && RecordType.isRecord(record)
+                && known.lacksInDocuments();
+    }
+
     /* Releases up to 0.3.0 could not store a data class as a document, so all of its history applies there. */
     private static @Nullable String earlyNameOf(Part part, Class<?> record) {
         if (RecordType.isRecord(record)) {

@@ -51,6 +51,11 @@ public interface DeclaredChanges {
         return List.of();
     }
 
+    /** Returns whether the history of a Java record has changes, and does not say from where on they apply to documents. */
+    default boolean lacksInDocuments(Class<?> record) {
+        return false;
+    }
+
     /** Returns the records in which a component was renamed to a name. */
     default List<Class<?>> recordsRenamingTo(String name) {
         return List.of();

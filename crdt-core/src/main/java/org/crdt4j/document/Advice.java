@@ -64,9 +64,9 @@ record Advice(Class<?> owner, String subject) {
         once(
                 "early default",
                 "is absent in a document, and does not have the default " + declared
-                        + " of its ClassHistory there, since releases up to 0.3.0 left a field absent to store null, zero or false."
-                        + " If none of them has written the component, put inDocuments() before its line in the history;"
-                        + " otherwise declare its default with @OrElse");
+                        + " of its ClassHistory there, since it was added before inDocuments(). If no document was written with the"
+                        + " component while the history lacked that call, put the call before its line; otherwise declare its default"
+                        + " with @OrElse");
     }
 
     /** Logs that the constructor of a record has refused a stored instance. */

@@ -58,7 +58,8 @@ final class DocumentHistoryTest {
                 .renamed("site", "location")
                 .renamed("calls", "visits")
                 .renamed("tags", "states")
-                .renamed("text", "notes");
+                .renamed("text", "notes")
+                .inDocuments();
         return with(Codec.builder()
                 .register(After.class, 100, history)
                 .register(State.class, 101, EnumHistory.start().renamed("DONE", State.COMPLETED)));
@@ -99,7 +100,8 @@ final class DocumentHistoryTest {
     record Location(String location, String notes) {}
 
     private ReplicatedDocument withLocation(ClassHistory start) {
-        return with(Codec.builder().register(Location.class, 100, start.renamed("site", "location")));
+        return with(Codec.builder()
+                .register(Location.class, 100, start.renamed("site", "location").inDocuments()));
     }
 
     @Test
@@ -259,6 +261,47 @@ final class DocumentHistoryTest {
         assertEquals(new Trip("Cork", "Vigo", "direct"), trip.read(Trip.class));
     }
 
+    @Test
+    void historyWithChangesAndWithoutTheLineForDocuments_isRefusedThere_andWorksForValues() {
+        record Tour(Optional<Trip> trip) {}
+        Trip value = new Trip("Cork", "Vigo", "Brest");
+        for (ClassHistory history : List.of(
+                ClassHistory.start("from", "to").added("via", "direct"),
+                ClassHistory.start("from", "to", "over").renamed("over", "via"),
+                ClassHistory.start("from", "to", "via", "fare").removed("fare", 0))) {
+            Replica replica = Replica.builder("new")
+                    .codec(Codec.builder().register(Trip.class, 100, history).build())
+                    .open();
+            ReplicatedDocument trip = replica.document("trip");
+
+            for (Runnable use : List.<Runnable>of(
+                    () -> trip.read(Trip.class),
+                    () -> trip.write(value),
+                    () -> trip.write(new Tour(Optional.empty())),
+                    () -> trip.read(Policy.of(Tour.class)::misfitsIn),
+                    () -> trip.update(
+                            it -> it.at("all").records(Trip.class, "from").add(value)))) {
+                String refusal =
+                        assertThrows(IllegalArgumentException.class, use::run).getMessage();
+                assertTrue(refusal.contains("Trip has changes and lacks inDocuments()"), refusal);
+            }
+            assertEquals(Map.of(), trip.toMap());
+            trip.update(it -> it.at("whole").assign(value));
+            assertEquals(Optional.of(value), trip.read(it -> it.at("whole").value()));
+        }
+    }
+
+    @Test
+    void lineForDocumentsAtTheEnd_keepsAStoredNull() {
+        Trip stored = new Trip("Cork", "Vigo", null);
+        withoutHistory.write(stored);
+        ClassHistory history =
+                ClassHistory.start("from", "to").added("via", "direct").inDocuments();
+
+        assertEquals(
+                stored, with(Codec.builder().register(Trip.class, 100, history)).read(Trip.class));
+    }
+
     record OldTask(String id, String title) {}
 
     record OldPlan(@MergeById("id") List<OldTask> tasks) {}
@@ -271,8 +314,14 @@ final class DocumentHistoryTest {
     void listWhoseNameAndIdAreRenamed_isSharedByBothVersions() {
         withoutHistory.write(new OldPlan(List.of(new OldTask("a", "drain"))));
         ReplicatedDocument plan = with(Codec.builder()
-                .register(Plan.class, 100, ClassHistory.start("tasks").renamed("tasks", "steps"))
-                .register(Task.class, 101, ClassHistory.start("id", "title").renamed("id", "key")));
+                .register(
+                        Plan.class,
+                        100,
+                        ClassHistory.start("tasks").renamed("tasks", "steps").inDocuments())
+                .register(
+                        Task.class,
+                        101,
+                        ClassHistory.start("id", "title").renamed("id", "key").inDocuments()));
         assertEquals(new Plan(List.of(new Task("a", "drain"))), plan.read(Plan.class));
 
         plan.write(new Plan(List.of(new Task("b", "seal"), new Task("a", "drain"))));
@@ -289,8 +338,10 @@ final class DocumentHistoryTest {
     @Test
     void formerNameThatWasUsedAgainWithoutTheHistory_keepsItsMeaning() {
         withoutHistory.write(new Reused("Pump", "Ann"));
-        ClassHistory history =
-                ClassHistory.start("name").renamed("name", "title").added("name", null);
+        ClassHistory history = ClassHistory.start("name")
+                .renamed("name", "title")
+                .added("name", null)
+                .inDocuments();
         ReplicatedDocument job = with(Codec.builder().register(Reused.class, 100, history));
         assertEquals(new Reused("Pump", "Ann"), job.read(Reused.class));
 

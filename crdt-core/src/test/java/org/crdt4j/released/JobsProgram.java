@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.released;
 
+import java.util.Arrays;
 import java.util.List;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.ClassHistory;
@@ -42,8 +43,15 @@ public final class JobsProgram implements AnyJobs {
             .added("code", "new");
 
     private final Replica replica = Replica.builder("jobs")
-            .codec(Codec.builder().register(Job.class, 100, HISTORY).build())
+            .codec(Codec.builder().register(Job.class, 100, upgraded(HISTORY)).build())
             .open();
+
+    /* Takes the upgrade step for a history without inDocuments(), except on 0.3.0, which lacks that method. */
+    private static ClassHistory upgraded(ClassHistory history) {
+        boolean hasMethod = Arrays.stream(ClassHistory.class.getMethods())
+                .anyMatch(method -> method.getName().equals("inDocuments"));
+        return hasMethod ? history.inDocuments() : history;
+    }
 
     @Override
     public void write(String document, int job) {

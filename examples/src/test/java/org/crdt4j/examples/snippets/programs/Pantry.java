@@ -2,20 +2,24 @@
 package org.crdt4j.examples.snippets.programs;
 
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.EnumHistory;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedMap;
 
 public class Pantry {
     enum Size {
         SMALL,
-        LARGE
+        LARGE,
+        OTHER
     }
 
     // snippet: values-first
     record Item(String name, int amount, Size size) {}
 
-    static final Codec CODEC =
-            Codec.builder().register(Item.class, 100).register(Size.class, 101).build();
+    static final Codec CODEC = Codec.builder()
+            .register(Item.class, 100)
+            .register(Size.class, 101, EnumHistory.start().unknown(Size.OTHER))
+            .build();
     // end
 
     public static void main(String[] arguments) {

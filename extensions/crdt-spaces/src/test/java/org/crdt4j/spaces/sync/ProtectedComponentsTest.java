@@ -44,13 +44,19 @@ final class ProtectedComponentsTest {
 
     /* The price is stored as "amount", the buyer as "customer" and the rebate as "discount". */
     private static final Codec RENAMED = Codec.builder()
-            .register(Buyer.class, 100, ClassHistory.start("name", "discount").renamed("discount", "rebate"))
+            .register(
+                    Buyer.class,
+                    100,
+                    ClassHistory.start("name", "discount")
+                            .renamed("discount", "rebate")
+                            .inDocuments())
             .register(
                     Order.class,
                     101,
                     ClassHistory.start("title", "amount", "customer", "parts", "rates", "terms")
                             .renamed("amount", "price")
-                            .renamed("customer", "buyer"))
+                            .renamed("customer", "buyer")
+                            .inDocuments())
             .build();
 
     private final Devices devices = new Devices();
