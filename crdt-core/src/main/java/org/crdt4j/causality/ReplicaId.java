@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.DefaultSerializer;
 import java.io.Serializable;
 import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -90,5 +91,11 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
 
     private Object writeReplace() {
         return SerialForm.of(this);
+    }
+
+    /** Returns whether this is one of the identities of initial content, whose incarnations are from 2^28 to 2^29 - 1. */
+    @InternalApi
+    public boolean belongsToInitialContent() {
+        return incarnation >> 28 == 1;
     }
 }

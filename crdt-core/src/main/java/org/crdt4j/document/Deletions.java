@@ -2,7 +2,9 @@
 package org.crdt4j.document;
 
 import java.util.Comparator;
-import java.util.Optional;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.crdt4j.map.KeyRole;
 import org.crdt4j.sequence.Text;
 
@@ -11,6 +13,13 @@ import org.crdt4j.sequence.Text;
  * dot}, and a deletion takes all of them. Other removals leave one, or else a trace that only a deletion takes.
  */
 final class Deletions {
+
+    /**
+     * The empty field that marks a record. The creation of a record with a register writes it, so only a deletion takes its written dot. An
+     * edit that adds a field or changes a nested one gives it the role of a witness, and so leaves it without a dot beside a deletion. Every
+     * release since 0.4.0 leaves this name out of JSON.
+     */
+    static final Field MARK = new Field(Copies.noteOf("@written"), Kind.MULTI_VALUE);
 
     /** The field of that trace. It has no dot and only a deleted character, so it is absent in every release. */
     static final Field NOT_DELETED = new Field(Copies.noteOf("@not-deleted"), Kind.TEXT);
@@ -23,7 +32,7 @@ final class Deletions {
     /** A nested document without a dot is no evidence, since paths and release 0.5.0 leave one even if the record is whole. */
     static boolean isDeleted(Document root) {
         return isPossible(root)
-                && root.keys().stream()
+                && root.fieldsWithMark()
                         .anyMatch(field ->
                                 !root.hasDot(field) && (field.kind() != Kind.DOCUMENT || root.isMarked(field)));
     }
@@ -33,20 +42,56 @@ final class Deletions {
         return !root.hasWrittenField() && !root.frozenStore().containsKey(NOT_DELETED);
     }
 
-    /** Returns the register whose loss shows a deletion beside an edit of a nested part. */
-    static Optional<Field> witnessIn(Document root) {
-        return root.frozenStore().keys().stream()
-                .limit(MAX_COMPONENTS)
-                .filter(field -> field.kind().isRegister() && root.hasContent(field))
-                .min(oldestFirst(root));
+    /** Returns whether a deletion beside the replacement of some registers would leave a part of a record. */
+    static boolean leavesPart(Document root, Predicate<String> isReplaced) {
+        return root.hasWrittenField() && keepsRegister(root, isReplaced);
     }
 
-    static void markWitness(Document root) {
-        witnessIn(root).ifPresent(field -> root.mark(field, KeyRole.WITNESS));
+    /** Returns whether a register with a value is not among those that an edit replaces. */
+    static boolean keepsRegister(Document root, Predicate<String> isReplaced) {
+        int left = MAX_COMPONENTS;
+        for (Field field : root.storedFields()) {
+            if (field.kind().isRegister() && !isReplaced.test(field.name()) && root.hasContent(field)) {
+                return true;
+            } else if (left-- == 0) {
+                break;
+            }
+        }
+        return false;
+    }
+
+    static boolean hasWrittenMark(Document root) {
+        return root.has(MARK, KeyRole.WRITTEN);
+    }
+
+    static void writeMark(Document root) {
+        root.updateField(MARK, empty -> {});
+    }
+
+    /** Marks the edit of an item in a document that was created without the mark. In other documents, each edit does that itself. */
+    static void markEditOfItem(Document root) {
+        if (!root.stores(MARK) && leavesPart(root, any -> false)) {
+            root.mark(MARK, KeyRole.WITNESS);
+        }
+    }
+
+    /** Removes outermost fields by their path, so that it does not look like a deletion. The mark goes with the last field. */
+    static void removeFields(Document root, String name, Set<Kind> kinds) {
+        if (!hasWrittenMark(root) && kinds.stream().anyMatch(kind -> isOldest(root, new Field(name, kind)))) {
+            noteNotDeleted(root);
+        }
+        boolean mayBeLast = root.stores(MARK) && root.kindsOf(name).stream().anyMatch(kinds::contains);
+        root.removeAt(List.of(name), kinds);
+        if (mayBeLast && root.keys().isEmpty()) {
+            if (hasWrittenMark(root)) {
+                noteNotDeleted(root);
+            }
+            root.removeAt(List.of(MARK.name()), Set.of(MARK.kind()));
+        }
     }
 
     /** Returns whether a field has the oldest written dot. Concurrent removals of all fields include the removal of that one. */
-    static boolean isOldest(Document root, Field field) {
+    private static boolean isOldest(Document root, Field field) {
         Comparator<Field> order = oldestFirst(root);
         return root.has(field, KeyRole.WRITTEN)
                 && !root.frozenStore().containsKey(NOT_DELETED)

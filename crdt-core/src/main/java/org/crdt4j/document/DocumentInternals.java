@@ -30,6 +30,11 @@ public final class DocumentInternals {
         return document.readUnlessAbsent(type);
     }
 
+    /** Returns whether {@link #findAny} would return the record of a policy. */
+    public static boolean hasRecord(Document document, Policy<?> policy) {
+        return document.hasRecord(policy);
+    }
+
     /** Returns whether a read with a policy has ever given a record that a second read must not share. */
     public static boolean hasReadMutable(Document document, Policy<?> policy) {
         return document.hasReadMutable(policy);
@@ -95,6 +100,11 @@ public final class DocumentInternals {
     public static void restoreField(
             Document document, Field field, Document earlier, Consumer<CausalCrdt<?, ?>> mutators) {
         document.restoreField(field, earlier, mutators);
+    }
+
+    /** Gives a document the mark of a record that an earlier version of it has. */
+    public static void restoreMarkOf(Document document, Document earlier) {
+        document.restoreMarkOf(earlier);
     }
 
     /** Returns whether two documents with the same value have the same remainders of removals. */

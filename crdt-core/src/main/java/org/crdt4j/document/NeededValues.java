@@ -76,8 +76,8 @@ record NeededValues(Policy<?> policy) {
     }
 
     /**
-     * Returns the oldest needed field that a write leaves unchanged. Release 0.5.0 recognises a deletion only if the edit leaves such a field
-     * behind, and would otherwise throw in {@code find}.
+     * Returns the oldest needed field that a write leaves unchanged. A device holds such a write back with a refused creation of the record,
+     * since the write alone would create a record that its constructor refuses.
      */
     Optional<Field> unchangedField(Document root, Read before, Object after) {
         Function<Component, Optional<Field>> field =

@@ -134,7 +134,7 @@ public final class PlainValues {
         Map<String, Integer> alike = new HashMap<>();
         map.forEach((key, value) -> {
             if (!isUnknown(value)
-                    && !(key instanceof Field field && (Copies.isNote(field, value) || field.equals(Presence.MARK)))) {
+                    && !(key instanceof Field field && (Copies.isNote(field, value) || field.equals(Deletions.MARK)))) {
                 entries.add(new Entry(key, of(key, depth), of(value, depth)));
             }
         });

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalApi
 public enum KeyRole {
-    /** An ordinary update. In a document, the field was written with a whole record, by path, or by a release up to 0.5.0. */
+    /** An ordinary update. In a document, the field was written with a whole record, by path outside a record, or by a release up to 0.5.0. */
     WRITTEN(1),
     /** An edit has added the field to a record that existed. */
     ADDED_LATER(2),
     /** An edit has left the field unchanged, and the constructor of its record needs it. */
     NEEDED(3),
-    /** An edit has added another field or changed a nested part, which would not show a concurrent deletion. */
+    /** An edit has added another field or changed a nested part, which would not show a concurrent deletion. The key is the mark of the record, or a register in data of 1.4.0. */
     WITNESS(4);
 
     private static final List<KeyRole> BY_LENGTH = List.of(values());

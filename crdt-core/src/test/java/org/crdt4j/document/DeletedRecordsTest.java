@@ -330,12 +330,17 @@ final class DeletedRecordsTest extends TwoWriters {
     }
 
     @Test
-    void assignmentByPath_outlastsTheDeletion() {
-        bothHave(GULL);
-        ann.delete();
-        bob.update(it -> it.at("port").assign("Vigo"));
+    void assignmentByPath_outlastsTheDeletion_ifItLeavesAWholeRecord_orTheDocumentHasNone() {
+        bothHave(new Boat(null, "Cork", null, Set.of()));
+        dublin.document("unmarked").write(Map.of("name", "Gull", "port", "Cork"));
+        exchange();
+        for (String name : List.of("shared", "unmarked")) {
+            dublin.document(name).delete();
+            madrid.document(name).update(it -> it.at("port").assign("Vigo"));
+        }
 
         assertFound(new Boat(null, "Vigo", null, Set.of()));
+        assertEquals(Map.of("port", "Vigo"), dublin.document("unmarked").toMap());
     }
 
     @ParameterizedTest

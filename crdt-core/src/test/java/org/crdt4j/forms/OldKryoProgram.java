@@ -73,7 +73,7 @@ final class OldKryoProgram {
 
     static List<Stored> instances() {
         List<Stored> all = new ArrayList<>();
-        PlainTypes.stateBasedOf050().forEach(subject -> addStates(subject, all));
+        PlainTypes.stateBasedOf050(PlainTypes::writeOrder).forEach(subject -> addStates(subject, all));
         PlainTypes.operationBasedOf050().forEach(subject -> addOperations(subject, all));
         return all;
     }

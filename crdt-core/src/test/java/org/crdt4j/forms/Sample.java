@@ -20,6 +20,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.Tagged;
+import org.crdt4j.document.RecordedOrder;
 import org.crdt4j.forms.PlainTypes.ByOperations;
 import org.crdt4j.forms.PlainTypes.ByStates;
 import org.crdt4j.map.ExpiringMap;
@@ -34,7 +35,7 @@ record Sample(String name, Object instance, Consumer<Object> check) {
 
     static List<Sample> all(long seed) {
         List<Sample> samples = new ArrayList<>();
-        PlainTypes.stateBased().forEach(subject -> addStates(subject, seed, samples));
+        PlainTypes.stateBased(RecordedOrder::write).forEach(subject -> addStates(subject, seed, samples));
         PlainTypes.operationBased().forEach(subject -> addOperations(subject, seed, samples));
         Dot dot = new Dot(new ReplicaId(-1, 2), 3);
         List.of(

@@ -33,7 +33,7 @@ final class FirmLedger {
     /**
      * Records an edit, and adds it to what its user knows.
      *
-     * @param mayLeaveHalf whether the manual says that such an edit beside a deletion can leave half a record
+     * @param mayLeaveHalf whether such an edit beside a deletion can leave half a record that a release has written
      */
     void edit(BitSet known, String name, Map<String, Object> changes, boolean mayLeaveHalf) {
         entries.add(new Entry(entries.size(), name, changes, mayLeaveHalf, (BitSet) known.clone()));

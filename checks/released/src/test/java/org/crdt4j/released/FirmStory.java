@@ -51,6 +51,7 @@ final class FirmStory {
     private boolean expiresDrafts;
     private boolean takesOver;
     private boolean checksReleases;
+    private boolean beganOnRelease;
 
     private FirmStory(Path directory, long seed) {
         this.directory = directory;
@@ -61,6 +62,7 @@ final class FirmStory {
     /** Starts all programs on a release, or on today's classes for null, and runs a script. A failure has the seed and the steps. */
     static void run(Path directory, long seed, ReleasedVersion release, Consumer<FirmStory> script) {
         FirmStory story = new FirmStory(directory, seed);
+        story.beganOnRelease = release != null;
         try {
             story.users.forEach(user -> story.start(user, release));
             story.office.app.serveGuest("guest/1");
@@ -264,7 +266,7 @@ final class FirmStory {
                 user.app.update(name, changes);
             }
         }
-        ledger.edit(user.known, name, changes, mayLeaveHalf);
+        ledger.edit(user.known, name, changes, mayLeaveHalf && beganOnRelease);
     }
 
     /* A status or a time is higher than all earlier ones of any user. So every merge is valid, although older writes lose. */

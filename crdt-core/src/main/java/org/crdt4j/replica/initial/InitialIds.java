@@ -61,7 +61,7 @@ public final class InitialIds {
     }
 
     public static boolean isInitial(ReplicaId identity) {
-        return identity.incarnation() / FIRST == 1;
+        return identity.belongsToInitialContent();
     }
 
     public static boolean is(Kind kind, ReplicaId identity) {

@@ -152,7 +152,9 @@ public final class Restoring {
         lacking(earlier.keys(), map.keys()).forEach(map::remove);
         for (Object key : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.<Crdt<?, ?>>read(key, child -> child).orElseThrow();
-            if (!Contents.areSame(map.read(key, Crdt::value), Optional.of(then.value()))) {
+            if (!Contents.areSame(map.read(key, Crdt::value), Optional.of(then.value()))
+                    || (then instanceof Document
+                            && map.read(key, child -> mayDiffer(child, then)).orElse(true))) {
                 map.update(key, child -> restore(child, then));
             }
         }
@@ -160,6 +162,7 @@ public final class Restoring {
 
     static void fields(Document document, Document earlier) {
         DocumentInternals.keepOnlyFieldsOf(document, earlier);
+        DocumentInternals.restoreMarkOf(document, earlier);
         for (Field field : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.field(field).orElseThrow();
             if (!Contents.areSame(document.field(field).map(Crdt::value), Optional.of(then.value()))

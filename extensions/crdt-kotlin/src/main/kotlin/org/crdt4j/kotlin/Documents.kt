@@ -53,6 +53,21 @@ public fun <T : Any> ReplicatedDocument.update(type: KClass<T>, change: (T) -> T
 /** Reads the document as a [T], and writes the changes of it as one event; see the function that takes a class. */
 public inline fun <reified T : Any> ReplicatedDocument.update(noinline change: (T) -> T): Unit = update(T::class, change)
 
+/**
+ * Like [update], but changes nothing if [find] gives null. So it never creates an instance, or a part of one that has been deleted.
+ *
+ * @return whether there was an instance, so that [change] was called
+ * @since 2.0.0
+ */
+public fun <T : Any> ReplicatedDocument.updateIfPresent(type: KClass<T>, change: (T) -> T): Boolean = updateAnyIfPresent(type.java, change)
+
+/**
+ * Changes the document as a [T] if it has one; see the function that takes a class.
+ *
+ * @since 2.0.0
+ */
+public inline fun <reified T : Any> ReplicatedDocument.updateIfPresent(noinline change: (T) -> T): Boolean = updateIfPresent(T::class, change)
+
 /** Returns a document that is a value of a map, or is not part of a replica, as a data class or a record. */
 public fun <T : Any> Document.read(type: KClass<T>): T = DocumentInternals.readAny(this, type.java)
 

@@ -24,6 +24,7 @@ import org.crdt4j.replica.Replica
 import org.crdt4j.testkit.LawViolation
 import org.crdt4j.testkit.RecordLaws
 import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertFalse
 import org.junit.jupiter.api.Assertions.assertNull
 import org.junit.jupiter.api.Assertions.assertSame
 import org.junit.jupiter.api.Assertions.assertTrue
@@ -403,6 +404,16 @@ class DocumentsTest {
         val seen = dublin.doc.watch<Ticket> { throw it }.onEach { dublin.doc.write(Ticket(1, "closed")) }.take(2)
 
         assertEquals(listOf("open", "closed"), withTimeout(2.minutes) { seen.map { it!!.state }.toList() })
+    }
+
+    @Test
+    fun updateIfPresentCreatesNothing() {
+        assertFalse(dublin.doc.updateIfPresent<Settings> { it.copy(volume = 9) })
+        assertFalse(dublin.doc.exists())
+
+        dublin.doc.write(Settings())
+        assertTrue(dublin.doc.updateIfPresent<Settings> { it.copy(volume = 9) })
+        assertEquals(Settings(volume = 9), dublin.doc.read<Settings>())
     }
 
     @Test

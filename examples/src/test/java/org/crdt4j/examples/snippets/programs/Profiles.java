@@ -21,8 +21,8 @@ public class Profiles {
             exchange(dublin, madrid);
 
             // Each replica changes the profile before it has heard of the other's change.
-            inDublin.update(Profile.class, it -> new Profile("Anna", it.city(), it.visits() + 1, it.tags()));
-            inMadrid.update(Profile.class, it -> new Profile(it.name(), "Vigo", it.visits() + 1, it.tags()));
+            inDublin.updateIfPresent(Profile.class, it -> new Profile("Anna", it.city(), it.visits() + 1, it.tags()));
+            inMadrid.updateIfPresent(Profile.class, it -> new Profile(it.name(), "Vigo", it.visits() + 1, it.tags()));
             exchange(dublin, madrid);
 
             Profile merged = inDublin.read(Profile.class);
