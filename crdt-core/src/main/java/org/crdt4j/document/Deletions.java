@@ -80,14 +80,14 @@ final class Deletions {
         if (!hasWrittenMark(root) && kinds.stream().anyMatch(kind -> isOldest(root, new Field(name, kind)))) {
             noteNotDeleted(root);
         }
-        boolean mayBeLast = root.stores(MARK) && root.kindsOf(name).stream().anyMatch(kinds::contains);
-        root.removeAt(List.of(name), kinds);
-        if (mayBeLast && root.keys().isEmpty()) {
+        Predicate<Field> isRemoved = field -> field.name().equals(name) && kinds.contains(field.kind());
+        if (root.stores(MARK) && !root.keys().isEmpty() && root.keys().stream().allMatch(isRemoved)) {
             if (hasWrittenMark(root)) {
                 noteNotDeleted(root);
             }
             root.removeAt(List.of(MARK.name()), Set.of(MARK.kind()));
         }
+        root.removeAt(List.of(name), kinds);
     }
 
     /** Returns whether a field has the oldest written dot. Concurrent removals of all fields include the removal of that one. */

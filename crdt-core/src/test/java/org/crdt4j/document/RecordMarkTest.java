@@ -134,7 +134,8 @@ final class RecordMarkTest extends TwoWriters {
         assertEquals(Set.copyOf(plain.keys()), bob.snapshot().keySet());
         assertEquals(Map.of("name", "Gull", "port", "Cork", "trips", 1L), bob.toMap());
         assertEquals(Map.of(), bob.hiddenParts(Boat.class));
-        plain.clear();
+        plain.writeMap(plain.toMap(), Map.of());
+        assertTrue(plain.isEmpty());
         ann.delete();
         exchange();
         assertTrue(reports.stream().noneMatch(MapChange::isEmpty), reports::toString);

@@ -19,6 +19,7 @@ public final class Corrections {
             Map.entry("an operation with a future time", TimeCorrections::operationFromTheFutureIsRefused),
             Map.entry("the stored time of a write", TimeCorrections::storedTimeHasMicroseconds),
             Map.entry("two writes in one millisecond", TimeCorrections::putWinsByItsMicroseconds),
+            Map.entry("the mark of a record", MarkedRecords::haveOtherNumbers),
             Map.entry("one note for an expiry", Corrections::expiryMakesFewerEvents));
 
     private static final Set<String> NO_CONTENT = Set.of("{}", "[]", "\"\"", "false", "0 as Long");
