@@ -180,6 +180,10 @@ class ChangeableValuesTest {
                         r -> first((List<?>)
                                 r.mapOf("o", Sequence.type()).snapshot().get("k"))),
                 ofValue(
+                        "path",
+                        (r, v) -> r.document("o").update(it -> it.at("f").assign(v)),
+                        r -> r.document("o").read(it -> it.at("f").value().orElseThrow())),
+                ofValue(
                         "nested document",
                         (r, v) -> r.mapOf("o", Document.type())
                                 .update("k", it -> it.at("f").updateList(list -> list.add(v))),
@@ -235,6 +239,10 @@ class ChangeableValuesTest {
                         r -> r.mapOf("o", AddWinsSet.type())
                                 .read("k", AddWinsSet::value)
                                 .orElseThrow()),
+                ofKey(
+                        "set of a document",
+                        (r, v) -> r.document("o").update(it -> it.at("f").add(v)),
+                        r -> r.document("o").read(it -> it.at("f").elements())),
                 ofKey(
                         "element of an operation",
                         (r, v) -> r.operations("o", opSet).update(it -> it.add(v)),
