@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * file of SQLite with a driver before 3.51.3.0, or lacks the tables: see {@link #createSchema()} and {@link Database#schema()}. On PostgreSQL the store then finds the schema of its tables,
  * and keeps to it whatever the search path of a later connection is. {@link #inSchema} names the schema instead.
  *
- * <p>After restoring a backup, run {@code delete from crdt_identity} before any process connects.
+ * <p>After restoring a backup, run {@code delete from crdt_identity} before any process connects. Otherwise a device may have to return to
+ * the copy of its server.
  *
  * <p>If the log says that the store cannot listen, or receives no notifications, check that the second source of {@link #of(DataSource,
  * DataSource)} can log in, and leads to the same database as the pool. If it says that the queue of notifications is half full, end the

@@ -4,11 +4,14 @@ package org.crdt4j.jdbc;
 import static org.crdt4j.faults.Line.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
@@ -102,6 +105,49 @@ final class ClientsOnPostgresTest {
         } finally {
             fixtures.close();
         }
+    }
+
+    @Test
+    void anImageThatIsRestoredWithItsIdentitiesIsNoticedFromTheDevices() {
+        Fixtures.assumePostgres();
+        PostgresCluster cluster = PostgresCluster.shared();
+        String url = cluster.newSchema();
+        Fixtures fixtures = new Fixtures();
+        try (Devices devices = new Devices()) {
+            Devices.Server before = devices.server(fixtures.pooled(url));
+            List.of("written", "idle").forEach(space -> addDay(before, space, "monday"));
+            PostgresCluster image = fixtures.closing(cluster.copy());
+            List.of("written", "idle").forEach(space -> addDay(before, space, "tuesday"));
+            Device ann = devices.device("ann", before);
+            Device bob = devices.device("bob", before);
+            ann.synced("written");
+            bob.synced("idle");
+            String restoredUrl = url.replace(cluster.address(), image.address());
+            Store restored = fixtures.pooled(restoredUrl);
+            Set<Long> pool = restored.identities();
+            Fixtures.value(
+                    restoredUrl, "update crdt_identity set life = 0 returning id"); // as if the lease had run out
+            Devices.Server after = devices.server(restored);
+            addDay(after, "written", "wednesday");
+            assertEquals(pool, restored.identities());
+
+            assertEquals(
+                    Set.of("monday", "wednesday"),
+                    ann.syncedAt(after, "written").set("days").snapshot());
+            until(() -> !ann.losses().isEmpty());
+            assertTrue(ann.losses().get(0).copy().set("days").contains("tuesday"));
+            bob.syncedAt(after, "idle");
+            assertEquals(
+                    Set.of("monday", "tuesday"), after.space("idle").set("days").snapshot());
+            assertTrue(Collections.disjoint(pool, restored.identities()));
+        } finally {
+            fixtures.close();
+        }
+    }
+
+    private static void addDay(Devices.Server server, String space, String day) {
+        Processes.stored(
+                server.space(space), () -> server.space(space).set("days").add(day));
     }
 
     private SpacesBuilder polling(SpacesBuilder builder) {

@@ -2,12 +2,18 @@
 package org.crdt4j.faults;
 
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -53,6 +59,21 @@ public final class Devices implements AutoCloseable {
         /** Waits until it has exchanged all changes of a space with the server. */
         public Space synced(String name) {
             Processes.done(space(name).sync().synced());
+            return space(name);
+        }
+
+        /** Like {@link #synced}, at a server that may tell the client to try again later. */
+        public Space syncedAt(Server server, String name) {
+            cable.cut();
+            cable.leadTo(server.endpoint);
+            goOnline();
+            CompletableFuture<Void> synced = space(name).sync().synced();
+            Line.until(() -> {
+                spaces.reconnect();
+                cable.fire(delay -> delay.toSeconds() < 15);
+                return synced.isDone();
+            });
+            synced.join();
             return space(name);
         }
 
@@ -129,7 +150,24 @@ public final class Devices implements AutoCloseable {
 
     /** Returns a store with the spaces and marks that another has now, as a restored backup has. */
     public static MemoryStore backup(Store store) {
-        MemoryStore copy = new MemoryStore();
+        return copyInto(new MemoryStore(), store);
+    }
+
+    /** Like {@link #backup}, but with the same identities, as a disk image has. They are all free. */
+    public static MemoryStore image(Store store) {
+        Deque<Long> identities = new ArrayDeque<>(new TreeSet<>(store.identities()));
+        SplittableRandom tags = new SplittableRandom();
+        MemoryStore copy = new MemoryStore(
+                InstantSource.system(), () -> identities.isEmpty() ? tags.nextLong() : identities.remove());
+        List<Store.Lease> leases = new ArrayList<>();
+        while (!identities.isEmpty()) {
+            leases.add(copy.lease(Duration.ofDays(1)));
+        }
+        leases.forEach(Store.Lease::release);
+        return copyInto(copy, store);
+    }
+
+    private static MemoryStore copyInto(MemoryStore copy, Store store) {
         Store.Lease lease = copy.lease(Duration.ofDays(1));
         List<String> names = new ArrayList<>(store.list("", "", Integer.MAX_VALUE));
         names.add(Secrets.SPACE);

@@ -113,6 +113,11 @@ public final class SpaceHost implements Archive.Host {
         }
     }
 
+    /** Makes the writer commit soon. If the lease of a space has ended, this process then takes another one and loads the space again. */
+    public void verifyLease(LoadedSpace loaded) {
+        spaces.writer.verify(loaded.lease(), loaded.name(), loaded.head());
+    }
+
     /** Whether a space is in memory now. */
     public boolean isLoaded(String space) {
         return spaces.cache.peek(space) != null;

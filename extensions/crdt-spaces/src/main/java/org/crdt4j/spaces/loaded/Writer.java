@@ -122,7 +122,7 @@ public final class Writer implements Runnable {
      * Finds out whether a log still has a head that a later read lacked. If it has, that read has only lagged. Otherwise the store was restored
      * without noticing it, and the lease is given up.
      */
-    synchronized void verify(HeldLease held, String space, Store.Head known) {
+    public synchronized void verify(HeldLease held, String space, Store.Head known) {
         doubts.put(space, new Doubt(held, space, known));
         notifyAll();
     }

@@ -273,6 +273,13 @@ public final class Hub implements SocketEndpoint {
         }
     }
 
+    /** Warns of a problem at most once a minute. */
+    void warn(String problem) {
+        if (logLimit.admits(problem)) {
+            LOGGER.log(Level.WARNING, problem);
+        }
+    }
+
     /** Closes all connections, and those that are opened later. */
     public void close() {
         isClosed = true;

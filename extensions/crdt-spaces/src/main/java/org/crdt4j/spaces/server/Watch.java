@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.sync.Access;
@@ -39,9 +38,8 @@ final class Watch {
     @Nullable
     SignedVersion signed;
 
-    /** The generation for which that version was signed. */
-    @Nullable
-    Generation generation;
+    /** The generation and the stamp with which that version was signed. */
+    VersionSigner.@Nullable Signing signing;
 
     /** The version in the last answer; null if there was none since the client has shown its signed version. */
     @Nullable
@@ -121,7 +119,7 @@ final class Watch {
 
     void forgetSigned() {
         signed = null;
-        generation = null;
+        signing = null;
         reported = null;
         lost = Set.of();
     }

@@ -11,6 +11,7 @@ import org.crdt4j.replica.host.Housekeeping;
 import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.lease.Continuation;
 import org.crdt4j.spaces.lease.Takeovers;
 import org.crdt4j.spaces.loaded.KeptDeletions;
 import org.crdt4j.spaces.loaded.LoadedSpace;
@@ -114,6 +115,7 @@ public final class Snapshots {
             });
             if (archive.snapshot(store, space, plan.head(), Entries.pack(state))) {
                 Takeovers.prune(store, space, whole.head.generation());
+                Continuation.prune(store, space, whole.head.generation());
                 diagnostics.snapshots.increment();
             }
             bytes = Replay.size(state);

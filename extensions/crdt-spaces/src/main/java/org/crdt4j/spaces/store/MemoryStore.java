@@ -379,7 +379,7 @@ public final class MemoryStore implements Store {
         private Map<String, Head> commit(List<Append> batch, LongUnaryOperator tagging) throws FencedException {
             synchronized (MemoryStore.this) {
                 if (released || pool.get(identity) != this) {
-                    throw new FencedException(false);
+                    throw new FencedException(!released && !pool.containsKey(identity));
                 }
                 long now = clock.millis();
                 long tag = tagging.applyAsLong(random.getAsLong());
@@ -405,6 +405,16 @@ public final class MemoryStore implements Store {
         public void release() {
             synchronized (MemoryStore.this) {
                 released = true;
+            }
+        }
+
+        @Override
+        public boolean endPool() {
+            synchronized (MemoryStore.this) {
+                if (!released && pool.get(identity) == this) {
+                    pool.clear();
+                }
+                return true;
             }
         }
     }

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
  * Clients, servers and their stores on virtual time, against a {@link Model}. {@link Seeds} selects stories, and one that fails leaves its trace in {@code target/simulation}. The seed
  * decides what happens when; keys and identities are drawn by the product, so a rare failure may need some runs.
  *
- * <p>Two servers and three clients meet lost frames, killed and closed processes, changed rights and dates, deletions and restores. Nothing confirmed may
- * be lost, no removal may be undone, and no frame may exceed the rights of its user. A seed also draws an upload rule, {@code initialize}, {@code timeToLive}
- * and {@code forgetAfter}.
+ * <p>Two servers and three clients meet lost frames, killed and closed processes, changed rights and dates, deletions and restores, also with the old
+ * replica IDs. Nothing confirmed may be lost, no removal may be undone, and no frame may exceed the rights of its user. A seed also draws
+ * an upload rule, {@code initialize}, {@code timeToLive} and {@code forgetAfter}.
  */
 @Tag("slow")
 final class ClientsSimulationTest {
@@ -75,6 +75,7 @@ final class ClientsSimulationTest {
             assertTrue(counts.get("promises kept") > 10 * stories, "the model has excused nearly all");
             assertTrue(counts.get("frames with words") > 10 * stories, "the guard cannot read the frames");
             assertTrue(counts.getOrDefault("slices of large transactions", 0) > 0, "no transaction exceeds a message");
+            assertTrue(counts.getOrDefault("restores that a server has noticed", 0) > 0, "no restore needs a server");
             assertTrue(counts.getOrDefault("shutdowns with unconfirmed changes", 0) > 0, "no shutdown has work to do");
         }
     }

@@ -10,9 +10,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -29,11 +33,13 @@ final class Disk {
     private final Agenda agenda;
     private final Model model;
     private final List<Write> writes = new ArrayList<>();
+    private final NavigableMap<Long, Set<Long>> pools = new TreeMap<>();
     private final List<Line> users = new ArrayList<>();
     private final SplittableRandom tags;
     private MemoryStore store;
     private long tag;
     Consumer<String> onDelete = space -> {};
+    Runnable onEndOfPool = () -> {};
 
     Disk(String name, Agenda agenda, Model model) {
         tags = agenda.random(name);
@@ -44,8 +50,24 @@ final class Disk {
 
     /** Goes back to a moment of the model. The leases of before are refused, as a database refuses them after a restore. */
     void restore(long moment) {
+        restore(moment, Set.of());
+    }
+
+    /** Goes back to a moment as a disk image does, which the store cannot notice. The identities of then are free again. */
+    void restoreUnnoticed(long moment) {
+        Map.Entry<Long, Set<Long>> pool = pools.floorEntry(moment);
+        restore(moment, pool == null ? Set.of() : pool.getValue());
+    }
+
+    private void restore(long moment, Set<Long> identities) {
         writes.removeIf(write -> write.moment > moment);
+        pools.tailMap(moment, false).clear();
         store = new MemoryStore(agenda, () -> tag);
+        List<Store.Lease> kept = new ArrayList<>();
+        for (long identity : new TreeSet<>(identities)) {
+            tag = identity;
+            kept.add(store.lease(Duration.ofDays(1)));
+        }
         tag = tags.nextLong();
         Store.Lease lease = store.lease(Duration.ofDays(1));
         for (Write write : writes) {
@@ -56,6 +78,7 @@ final class Disk {
                 throw new LinkageError("a write cannot be repeated", impossible);
             }
         }
+        kept.forEach(Store.Lease::release);
         users.forEach(user -> user.listeners.forEach(store::listen));
         users.forEach(user -> user.hasLostALease = true);
     }
@@ -180,6 +203,13 @@ final class Disk {
             }
             if (WRITES.contains(method.getName())) {
                 writes.add(new Write(model.moment(), method, Arrays.asList(arguments), tag));
+            }
+            if (method.getName().equals("endPool")) {
+                onEndOfPool.run();
+                users.forEach(user -> user.hasLostALease = true);
+            }
+            if (method.getName().equals("lease") || method.getName().equals("endPool")) {
+                pools.put(model.moment(), store.identities());
             }
             isCut |= hasChanges && isCutAfterChanges;
             if (method.getName().equals("delete") && !Boolean.FALSE.equals(result)) {

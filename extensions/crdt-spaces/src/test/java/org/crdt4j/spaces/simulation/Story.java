@@ -70,6 +70,10 @@ final class Story {
 
     private final boolean hasShutdowns;
 
+    /* Whether the operator forgets to empty the pool of identities at one restore. */
+    private final boolean forgetsTheStep;
+
+    private boolean hasForgottenTheStep;
     private int restores;
 
     Story(World world, Options options, SplittableRandom random) {
@@ -79,6 +83,13 @@ final class Story {
         model = world.model;
         faults = new Faults(world);
         hasShutdowns = world.agenda.random("shutdowns").nextBoolean();
+        forgetsTheStep = world.agenda.random("operator").nextBoolean();
+        world.database.onEndOfPool = () -> {
+            world.count("restores that a server has noticed");
+            if (!hasForgottenTheStep) {
+                world.fail("a server has ended the pool of identities without a reason");
+            }
+        };
         for (Mishap mishap : Mishap.values()) {
             if (random.nextInt(5) < 2 || mishap == Mishap.OFFLINE) {
                 mishaps.add(mishap);
@@ -94,6 +105,10 @@ final class Story {
             model.grant(device.name, "diary", isAnn ? Access.WRITE : Access.NONE);
         }
         takeBackup();
+    }
+
+    private boolean mayForgetTheStep() {
+        return forgetsTheStep && mishaps.contains(Mishap.RESTORED_DATABASE);
     }
 
     private void takeBackup() {
@@ -234,9 +249,10 @@ final class Story {
         }
     }
 
+    /* A limit of the model: a wrong clock of a server can hide a restore that the store has not noticed. */
     private void maybeSetTheDate(World.Server server) {
         SplittableRandom choice = world.agenda.random("date of a server");
-        if (choice.nextBoolean()) {
+        if (choice.nextBoolean() && !mayForgetTheStep()) {
             long seconds = List.of(0, 0, 75, 3_600, 400 * 86_400).get(choice.nextInt(5));
             server.skew = Duration.ofSeconds(choice.nextBoolean() ? seconds : -seconds);
             world.count("dates set at servers");
@@ -299,7 +315,9 @@ final class Story {
                 var unused = device.run.space(space).sync().synced();
                 world.pass(random.nextInt(60));
             }
-            Access access = any(List.of(Access.values()));
+            Access drawn = any(List.of(Access.values()));
+            /* A limit of the model: revoked work has no signed version, from which a server could tell that its base was lost. */
+            Access access = drawn == Access.NONE && mayForgetTheStep() ? Access.READ : drawn;
             world.note(() -> "  is " + access);
             model.grant(device.name, space, access);
             if (random.nextInt(4) > 0) {
@@ -332,14 +350,27 @@ final class Story {
         return backups.get(Math.max(0, backups.size() - 1 - random.nextInt(25)));
     }
 
+    /* A limit of the model: a further restore could lose the marks that tell the two histories of a forgotten step apart. */
     private void restoreDatabase() {
+        if (hasForgottenTheStep) {
+            return;
+        }
+        hasForgottenTheStep = forgetsTheStep && world.agenda.random("operator").nextInt(3) > 0;
         long backup = backup();
-        List<World.Server> stopped =
-                world.servers.stream().filter(server -> random.nextInt(3) > 0).toList();
+        List<World.Server> stopped = world.servers.stream()
+                .filter(server -> random.nextInt(3) > 0 || hasForgottenTheStep)
+                .toList();
         world.note(() -> "  stopped: " + stopped.stream().map(each -> each.name).toList());
         stopped.forEach(server -> world.kill(server.run));
         world.note(() -> "  back to " + times.get(backup));
-        world.database.restore(backup);
+        if (hasForgottenTheStep) {
+            world.count("restores without the step");
+            world.note(() -> "  with the old identities");
+            world.agenda.skip(Duration.ofSeconds(1));
+            world.database.restoreUnnoticed(backup);
+        } else {
+            world.database.restore(backup);
+        }
         if (world.agenda.random("failover").nextBoolean()) {
             world.count("long failovers");
             world.servers.stream()
