@@ -49,6 +49,27 @@ final class ClientsSimulationTest {
     @Test
     void nothingConfirmedIsLost_allConverge_andNobodyGetsWhatIsNotTheirs() throws IOException {
         Seeds seeds = Seeds.orScaled(60);
+        int stories = seeds.count();
+        Map<String, Integer> counts = tell(seeds, false);
+        if (!seeds.areChosen()) {
+            assertTrue(counts.get("promises kept") > 10 * stories, "the model has excused nearly all");
+            assertTrue(counts.get("frames with words") > 10 * stories, "the guard cannot read the frames");
+            assertTrue(counts.getOrDefault("slices of large transactions", 0) > 0, "no transaction exceeds a message");
+            assertTrue(counts.getOrDefault("shutdowns with unconfirmed changes", 0) > 0, "no shutdown has work to do");
+        }
+    }
+
+    @Test
+    void afterARestoreWithTheOldIdentities_allConverge() throws IOException {
+        Seeds seeds = Seeds.orScaled(30);
+        Map<String, Integer> counts = tell(seeds, true);
+        if (!seeds.areChosen()) {
+            assertTrue(counts.getOrDefault("restores that a server has noticed", 0) > 0, "no restore needs a server");
+        }
+    }
+
+    /* Returns how often each kind of event has happened. */
+    private static Map<String, Integer> tell(Seeds seeds, boolean isAboutRestores) throws IOException {
         long first = seeds.first();
         int stories = seeds.count();
         Map<String, Integer> counts = new TreeMap<>();
@@ -58,7 +79,7 @@ final class ClientsSimulationTest {
             Options options = new Options(new SplittableRandom(~seed));
             try (World world = new World(random.nextLong(), counts, options)) {
                 try {
-                    new Story(world, options, random).tell(STEPS);
+                    new Story(world, options, random, isAboutRestores).tell(STEPS);
                 } catch (AssertionError | RuntimeException failure) {
                     failures.add("-Dcrdt4j.seed=" + seed + ": " + failure);
                     Files.write(Files.createDirectories(TRACES).resolve(seed + ".txt"), world.trace());
@@ -71,12 +92,6 @@ final class ClientsSimulationTest {
         System.out.println(stories + " stories from seed " + first + ": " + counts);
         failures.forEach(System.out::println);
         assertEquals(0, failures.size(), () -> "stories failed, the first with " + failures.get(0));
-        if (!seeds.areChosen()) {
-            assertTrue(counts.get("promises kept") > 10 * stories, "the model has excused nearly all");
-            assertTrue(counts.get("frames with words") > 10 * stories, "the guard cannot read the frames");
-            assertTrue(counts.getOrDefault("slices of large transactions", 0) > 0, "no transaction exceeds a message");
-            assertTrue(counts.getOrDefault("restores that a server has noticed", 0) > 0, "no restore needs a server");
-            assertTrue(counts.getOrDefault("shutdowns with unconfirmed changes", 0) > 0, "no shutdown has work to do");
-        }
+        return counts;
     }
 }

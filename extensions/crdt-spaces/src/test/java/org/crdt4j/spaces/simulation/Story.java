@@ -76,14 +76,15 @@ final class Story {
     private boolean hasForgottenTheStep;
     private int restores;
 
-    Story(World world, Options options, SplittableRandom random) {
+    /** Creates a story. One about restores always has them, and an operator who may forget the step. */
+    Story(World world, Options options, SplittableRandom random, boolean isAboutRestores) {
         this.options = options;
         this.world = world;
         this.random = random;
         model = world.model;
         faults = new Faults(world);
         hasShutdowns = world.agenda.random("shutdowns").nextBoolean();
-        forgetsTheStep = world.agenda.random("operator").nextBoolean();
+        forgetsTheStep = world.agenda.random("operator").nextInt(4) == 0 || isAboutRestores;
         world.database.onEndOfPool = () -> {
             world.count("restores that a server has noticed");
             if (!hasForgottenTheStep) {
@@ -91,7 +92,9 @@ final class Story {
             }
         };
         for (Mishap mishap : Mishap.values()) {
-            if (random.nextInt(5) < 2 || mishap == Mishap.OFFLINE) {
+            if (random.nextInt(5) < 2
+                    || mishap == Mishap.OFFLINE
+                    || (isAboutRestores && mishap == Mishap.RESTORED_DATABASE)) {
                 mishaps.add(mishap);
             }
         }
