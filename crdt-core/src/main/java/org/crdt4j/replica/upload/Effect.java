@@ -17,6 +17,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.initial.InitialIds;
 import org.crdt4j.replica.message.Message;
+import org.jspecify.annotations.Nullable;
 
 /** Some pushes, and their joined delta for each object. Content that a later push overwrites is not in that delta. Immutable. */
 final class Effect {
@@ -92,10 +93,22 @@ final class Effect {
 
     /**
      * Returns one push for each origin. Together they have this effect, and none has content that another one overwrites. So no receiver sees
-     * a value that existed only between two of the original pushes. An object that only one push changes keeps its row.
+     * a value that existed only between two of the original pushes. An object that only one push changes keeps its row, unless that has
+     * {@link UnknownKeys}.
+     *
+     * @param stored returns the content that an object has at the server
      */
-    List<Message.AnyPush> merged(Codec codec) {
-        if (pushes.size() == 1) {
+    List<Message.AnyPush> merged(Codec codec, Function<Key, @Nullable Object> stored) {
+        Map<Key, List<Message.Row>> rows = pushes.stream()
+                .flatMap(push -> push.parts().stream())
+                .map(Message.Part::row)
+                .collect(Collectors.groupingBy(Key::of));
+        Map<Key, ObjectDelta<?, ?, ?>> cleaned = new LinkedHashMap<>();
+        deltas.forEach((key, delta) -> {
+            UnknownKeys keys = new UnknownKeys(rows.getOrDefault(key, List.of()).size() == 1);
+            cleaned.put(key, delta.without(keys, () -> stored.apply(key)));
+        });
+        if (pushes.size() == 1 && cleaned.equals(deltas)) {
             return pushes;
         }
         Map<ReplicaId, Run> runs = new LinkedHashMap<>();
@@ -104,14 +117,10 @@ final class Effect {
                 .sorted(Comparator.comparing(push -> !InitialIds.isInitial(push.origin())))
                 .forEach(push -> runs.computeIfAbsent(push.origin(), origin -> new Run(push))
                         .add(push));
-        Map<Key, List<Message.Row>> rows = pushes.stream()
-                .flatMap(push -> push.parts().stream())
-                .map(Message.Part::row)
-                .collect(Collectors.groupingBy(Key::of));
         List<Run> lastFirst = new ArrayList<>(runs.values());
         Collections.reverse(lastFirst);
-        deltas.forEach((key, delta) -> {
-            List<Message.Row> own = rows.getOrDefault(key, List.of());
+        cleaned.forEach((key, delta) -> {
+            List<Message.Row> own = delta == deltas.get(key) ? rows.getOrDefault(key, List.of()) : List.of();
             boolean isLast = true;
             for (Run run : lastFirst) {
                 long last = Math.max(run.lastEvents.getOrDefault(key, 0L), delta.lastDotOf(run.origin));

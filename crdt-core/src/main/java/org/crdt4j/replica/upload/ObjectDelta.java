@@ -3,6 +3,7 @@ package org.crdt4j.replica.upload;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotMap;
@@ -19,6 +20,7 @@ import org.crdt4j.document.Kind;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.types.NestedStores;
 import org.crdt4j.set.GrowOnlySet;
+import org.jspecify.annotations.Nullable;
 
 /** A decoded delta, with the name and the type of its object. Immutable. */
 final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
@@ -76,6 +78,17 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
     /** Returns the content that some events have added. A type without dots has none that could be told from the rest. */
     ObjectDelta<T, D, C> addedBy(CausalContext events) {
         return delta instanceof Causal<?> causal ? adding(causal.store().within(events)) : with(type.bottom());
+    }
+
+    /** Returns this delta without the keys that only its upload has had, or this same object. The supplier returns the content at the server. */
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the new store has the class of the old one
+    ObjectDelta<T, D, C> without(UnknownKeys keys, Supplier<@Nullable Object> stored) {
+        if (!(delta instanceof Causal<?> causal)) {
+            return this;
+        }
+        DotStore<?> own = causal.store();
+        DotStore<?> store = keys.without(own, (DotStore<?>) stored.get());
+        return store == own ? this : with(new Causal(store, causal.context()));
     }
 
     /** Returns the inserted elements of texts and lists as removed ones, to which later inserts can still be attached. */

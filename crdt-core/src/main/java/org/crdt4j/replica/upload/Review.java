@@ -288,9 +288,9 @@ public final class Review {
     /** Returns the pushes to apply if nothing was refused. They have no content that the rule has not seen. */
     public List<Message.AnyPush> accepted() {
         List<Message.AnyPush> pushes = new ArrayList<>();
-        runsBroughtBack.forEach(run -> pushes.addAll(run.merged(codec)));
+        runsBroughtBack.forEach(run -> pushes.addAll(run.merged(codec, trial::stored)));
         if (whole != null) {
-            pushes.addAll(whole.merged(codec));
+            pushes.addAll(whole.merged(codec, trial::stored));
         }
         return pushes;
     }

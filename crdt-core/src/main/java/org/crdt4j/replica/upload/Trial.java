@@ -181,6 +181,16 @@ public final class Trial {
                 .orElse(null);
     }
 
+    /** Returns the content that an object has in the replica, or null if there is no such object. */
+    @Nullable
+    Object stored(Effect.Key key) {
+        return lock.reading(() -> {
+                    ObjectEntry<?, ?, ?> entry = original(key);
+                    return entry == null ? Optional.<Object>empty() : Optional.<Object>of(entry.content());
+                })
+                .orElse(null);
+    }
+
     private List<Effect.Key> visible(String prefix) {
         return listed.computeIfAbsent(prefix, any -> {
             isOfOneMoment &= live.version().equals(version);

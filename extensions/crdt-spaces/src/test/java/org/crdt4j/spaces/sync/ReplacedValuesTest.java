@@ -4,13 +4,16 @@ package org.crdt4j.spaces.sync;
 import static org.crdt4j.faults.Line.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.SetChange;
@@ -29,10 +32,13 @@ import org.crdt4j.op.OperationObject;
 import org.crdt4j.op.PureLog;
 import org.crdt4j.op.PureOperationLog;
 import org.crdt4j.op.PureSpecification;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rule sees only the result of an upload, so no listener may hear a value that the same upload replaces. */
 final class ReplacedValuesTest {
@@ -95,6 +101,41 @@ final class ReplacedValuesTest {
         assertEquals(ann.space(SPACE).plainValue(NAME), west.space(SPACE).plainValue(NAME));
         assertFalse(atEast.toString().contains("rude"), atEast::toString);
         return atEast.get(0);
+    }
+
+    record Tags(Set<String> tags) {}
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theDatabaseGetsNoElementThatAnUploadAddsAndRemoves(boolean isOneTransaction) {
+        Server east = server();
+        Device ann = devices.device("ann", east);
+        Space space = ann.space(SPACE);
+        space.document(NAME).update(it -> it.update(Tags.class, old -> new Tags(Set.of("old", "gone"))));
+        ann.synced(SPACE);
+        ann.goOffline(SPACE);
+        Consumer<ReplicaObjects> edits = objects -> {
+            objects.document(NAME).update(it -> it.update(Tags.class, old -> new Tags(Set.of("old", "rude"))));
+            objects.document(NAME).update(it -> it.update(Tags.class, old -> new Tags(Set.of("old", "kind"))));
+            objects.set("plain").add("rude");
+            objects.set("plain").remove("rude");
+        };
+        if (isOneTransaction) {
+            space.update(edits::accept);
+        } else {
+            edits.accept(space);
+        }
+        ann.goOnline();
+        ann.synced(SPACE);
+
+        String stored = database.read(SPACE, 0).entries().stream()
+                .map(entry -> new String(entry.data(), StandardCharsets.ISO_8859_1))
+                .collect(Collectors.joining());
+        assertTrue(stored.contains("kin"), stored); // the last character of a string has a further bit
+        assertFalse(stored.contains("rud"), stored);
+        assertEquals(
+                new Tags(Set.of("old", "kind")),
+                server().space(SPACE).document(NAME).read(Tags.class));
     }
 
     @Test
