@@ -32,6 +32,11 @@ final class MapReissue<K, S extends DotStore<S>> {
                     result.add(key, store.bottom());
                 }
             });
+            if (at.before().size() > 0
+                    && Reissuable.isField(at.before().store(0))
+                    && edit.hasRemovedFrom(at.before())) {
+                edit.clears(() -> CausalContext.of(at.present()).minus(CausalContext.of(at.before())));
+            }
             if (edit.hasDefaults(at.before()) && !edit.hasDefaults(at.after()) && !edit.hasNew(delta)) {
                 edit.removeDefaults(at.present());
             }
@@ -62,6 +67,9 @@ final class MapReissue<K, S extends DotStore<S>> {
                 Objects.requireNonNullElse(at.present().get(name), none),
                 Objects.requireNonNullElse(at.before().get(key), none),
                 Objects.requireNonNullElse(at.after().get(key), none));
+        if (place.after().isEmpty() && !place.before().isEmpty()) {
+            edit.takes(() -> CausalContext.of(place.present()));
+        }
         long removals = edit.removals();
         S store = edit.of(own, place);
         if (!store.isEmpty() || (isPartial && edit.removals() > removals)) {

@@ -44,6 +44,19 @@ public interface Reissuable<S> {
         return content instanceof Reissuable<?> store && store.hasUnnamedNeeds();
     }
 
+    /** Returns whether some content is that of a field of a document. */
+    static boolean isField(Object content) {
+        return content instanceof Wrapper wrapper && wrapper.isField();
+    }
+
+    /** A store that only wraps the content of a key or of a field. */
+    @InternalApi
+    interface Wrapper {
+
+        /** Returns whether the map that has this store is a document. */
+        boolean isField();
+    }
+
     /** A delta without dots that has only what its own change has added, and so is right on every state. */
     @InternalApi
     interface SelfContained {

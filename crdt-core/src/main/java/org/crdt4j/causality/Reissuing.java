@@ -58,6 +58,8 @@ public final class Reissuing {
     private final MutableCausalContext context = new MutableCausalContext();
     private final List<Dot> needed = new ArrayList<>(0);
     private final Map<Dot, Boolean> decided = new HashMap<>(0);
+    private final List<Supplier<CausalContext>> taken = new ArrayList<>(0);
+    private final List<Supplier<CausalContext>> cleared = new ArrayList<>(0);
     private long removals;
     private boolean hasLostContent;
     private boolean includesDefaults;
@@ -208,6 +210,41 @@ public final class Reissuing {
     public void remove(CausalContext dots) {
         removals += dots.isEmpty() ? 0 : 1;
         context.addAll(dots);
+    }
+
+    /** Records that the edit removes the content under some present dots, and writes nothing in its place. */
+    public void takes(Supplier<CausalContext> dots) {
+        taken.add(dots);
+    }
+
+    /**
+     * Like {@link #takes}, for an edit that is meant to leave nothing in a place, whatever that has. If a refused edit had taken some of that
+     * content, the user has not seen what this one removes, so it shares the outcome of that edit.
+     */
+    public void clears(Supplier<CausalContext> dots) {
+        taken.add(dots);
+        cleared.add(dots);
+    }
+
+    /** Returns the dots that the edit {@linkplain #takes takes}. */
+    public CausalContext taken() {
+        return union(taken);
+    }
+
+    /** Returns the dots that the edit {@linkplain #clears clears}. */
+    public CausalContext cleared() {
+        return union(cleared);
+    }
+
+    private static CausalContext union(List<Supplier<CausalContext>> parts) {
+        MutableCausalContext all = new MutableCausalContext();
+        parts.forEach(part -> all.addAll(part.get()));
+        return all.snapshot();
+    }
+
+    /** Returns whether the edit has removed some content of a place. */
+    boolean hasRemovedFrom(DotStore<?> before) {
+        return has(before, source.context::covers);
     }
 
     /** Returns a number that grows whenever the edit removes something. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissuing;
 import org.crdt4j.causality.Versions;
@@ -23,6 +24,8 @@ final class CountReissue {
         boolean resets = at.before().entries().stream().anyMatch(entry -> isReset(entry, own, edit));
         /* A reset that is held back must not cancel the later increments that go ahead of it. */
         CountStore result = resets ? edit.once(at.before(), () -> marksOfReset(own, at, edit)) : CountStore.empty();
+        CountStore marks = result;
+        edit.clears(() -> beginnings(marks));
         long amount = 0;
         Dot event = null;
         long birth = 0;
@@ -43,6 +46,13 @@ final class CountReissue {
         }
         edit.remove(CausalContext.of(result));
         return result;
+    }
+
+    /* The last event of a count changes with each amount. */
+    private static CausalContext beginnings(CountStore counts) {
+        MutableCausalContext dots = new MutableCausalContext();
+        counts.entries().forEach(entry -> dots.add(entry.origin(), entry.birth()));
+        return dots.snapshot();
     }
 
     private static boolean isReset(Entry before, CountStore own, Reissuing edit) {

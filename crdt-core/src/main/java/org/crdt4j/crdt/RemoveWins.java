@@ -3,6 +3,7 @@ package org.crdt4j.crdt;
 
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotContents;
@@ -122,6 +123,11 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
     @Override
     public RemoveWins reissued(Versions<RemoveWins> at, Reissuing edit) {
         edit.supersede(this, at);
+        if (isEmpty() && at.after().adds.isEmpty()) {
+            edit.clears(() -> CausalContext.of(at.present().adds));
+        } else if (adds.isEmpty() && at.after().adds.isEmpty()) {
+            edit.takes(() -> CausalContext.of(at.present().adds));
+        }
         if (adds.isEmpty() && edit.hadOnlyHeldBack(at)) {
             return NOTHING;
         }

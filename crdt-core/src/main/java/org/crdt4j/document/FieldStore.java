@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalApi
 public record FieldStore(Kind kind, DotStore<?> content)
-        implements DotStore<FieldStore>, Reissuable<FieldStore>, KeptReads.Wrapper {
+        implements DotStore<FieldStore>, Reissuable<FieldStore>, Reissuable.Wrapper, KeptReads.Wrapper {
 
     /** Creates a store. */
     public FieldStore {
@@ -116,6 +116,11 @@ public record FieldStore(Kind kind, DotStore<?> content)
     @Override
     public FieldStore renamedBy(EventRenaming renaming, @Nullable FieldStore before) {
         return with(renaming.<DotStore<?>>of(content, before == null ? null : before.content));
+    }
+
+    @Override
+    public boolean isField() {
+        return true;
     }
 
     @Override

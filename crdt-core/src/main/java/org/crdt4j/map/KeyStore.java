@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalApi
 public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
-        implements DotStore<KeyStore<S>>, Reissuable<KeyStore<S>> {
+        implements DotStore<KeyStore<S>>, Reissuable<KeyStore<S>>, Reissuable.Wrapper {
 
     @Override
     public boolean isEmpty() {
@@ -150,6 +150,11 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
     @Override
     public KeyStore<S> renamedBy(EventRenaming renaming, @Nullable KeyStore<S> before) {
         return with(alive.renamedBy(renaming, null), renaming.of(child, before == null ? null : before.child));
+    }
+
+    @Override
+    public boolean isField() {
+        return Reissuable.isField(child);
     }
 
     /** An edit of a nested document does not name the addition of its key. */

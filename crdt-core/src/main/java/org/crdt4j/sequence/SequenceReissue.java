@@ -45,10 +45,13 @@ final class SequenceReissue {
         CausalContext removed = removedBy(spans);
         if (!own.isPartial() && spans.isEmpty() && !edit.isOnOtherDefaults()) { // a deletion leaves no tombstones
             CausalContext present = CausalContext.of(at.present());
-            edit.remove(present.minus(present.minus(edit.names().of(removed))));
+            CausalContext deleted = present.minus(present.minus(edit.names().of(removed)));
+            edit.remove(deleted);
+            edit.clears(() -> visibleOf(removed));
             return own.bottom();
         }
         CausalContext visible = visibleOf(removed);
+        edit.clears(() -> visible); // any other removal names only what its user saw
         spans.stream().filter(span -> edit.isNew(span.name())).forEach(this::insert);
         return SequenceStore.of(new Elements(own.content(), inserted, visible), own.content(), true);
     }

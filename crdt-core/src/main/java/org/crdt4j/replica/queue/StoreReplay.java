@@ -34,6 +34,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
 
     /* What the edits that are left out have replaced, apart from those of returned work. That work must not remove it in their place. */
     private final MutableCausalContext replacedByNewer = new MutableCausalContext();
+    private final RefusedRemovals refused = new RefusedRemovals();
     private final List<StoreEdit> edits = new ArrayList<>();
     private final Map<Object, Object> notes = new HashMap<>(0);
 
@@ -145,6 +146,9 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
             long first = lane.last();
             Reissuing edit = begin(lane);
             Object content = contentOf(edit, lane, lane.purpose == Purpose.HOLD_BACK ? made.content() : after);
+            if (lane.purpose == Purpose.SEND) {
+                refused.share(edit);
+            }
             D result = content instanceof DotStore store ? (D) new Causal(store, edit.context()) : (D) content;
             if (result.isBottom()
                     && lane.purpose != Purpose.SET_ASIDE) { // work names also what its user has only cleared
@@ -246,8 +250,17 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
                 replacedByNewer.addAll(causal.context());
             }
             hasHeldBack |= isHeldBack;
-            if (hasHeldBack) {
-                Issued unused = issue(Lane.inPlace(Purpose.SEND, events.origin(0)));
+            if (hasHeldBack || delta instanceof Causal<?>) {
+                Lane lane = Lane.inPlace(Purpose.SEND, events.origin(0));
+                Reissuing edit = begin(lane);
+                try {
+                    Object unused = contentOf(edit, lane, after);
+                } catch (ArithmeticException overflow) {
+                    // a counter has made its notes before it adds its amount
+                }
+                if (!isHeldBack) {
+                    refused.add(event(), edit.taken());
+                }
             }
             if (isHeldBack) {
                 heldBack.addAll(events);

@@ -114,7 +114,7 @@ final class OutcomesTest {
     }
 
     @Test
-    void resetAfterARefusedReset_keepsWhatOthersHaveCountedSince() {
+    void resetAfterARefusedReset_isSetAsideAndAllAmountsStay() {
         serve(refusing(objects -> objects.set("marks").contains("wrong")));
         stored(office(), () -> office().counterMap("stock").increment("nails", 7));
         Space space = downloadAndGoOffline();
@@ -129,8 +129,9 @@ final class OutcomesTest {
         ann.goOnline();
 
         assertRefused(refused);
-        done(reset);
-        assertEquals(3, office().counterMap("stock").get("nails"));
+        assertRefused(reset);
+        settle(space);
+        assertEquals(11, office().counterMap("stock").get("nails"));
     }
 
     @Test
