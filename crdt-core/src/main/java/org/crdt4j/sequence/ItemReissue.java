@@ -87,7 +87,7 @@ final class ItemReissue<E> {
         boolean isMove = repeats(own, before, Item::value);
         Setter setter = setterOf(new ValueId(key, value.time()), dot, isMove);
         if (setter != null && edit.isHeldBack(setter.dot)) {
-            follow(setter, key, dot);
+            follow(setter, key, value.value(), dot);
         } else if (isMove) {
             if (edit.purpose() == Reissuing.Purpose.SET_ASIDE && present == null) {
                 return DotFun.empty(); // the value is not the user's work
@@ -121,14 +121,18 @@ final class ItemReissue<E> {
     }
 
     /* Lets a write keep a held-back value exactly if its setter does. */
-    private void follow(Setter setter, String key, Dot write) {
+    private void follow(Setter setter, String key, @Nullable Object value, Dot write) {
         if (edit.isNew(setter.dot)) {
             setter.keepsAll = edit.keepsAll();
         } else {
             edit.needs(setter.dot);
         }
         DotFun<Item<E>> later = Objects.requireNonNullElse(at.after().get(key), DotFun.empty());
-        boolean isStillSet = !later.keepingDots(setter.writes::contains).isEmpty();
+        /* In a KeyOrder the value is the key, and a move to the same place sets it again. That removes nothing. */
+        boolean isStillSet = !later.keepingDots(setter.writes::contains).isEmpty()
+                || (key.equals(value)
+                        && !later.isEmpty()
+                        && key.equals(Item.of(later).value().value()));
         edit.decide(write, setter.keepsAll || isStillSet);
     }
 
