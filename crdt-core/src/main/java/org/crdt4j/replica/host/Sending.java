@@ -56,6 +56,12 @@ public final class Sending {
         return host.atomically(() -> parts.uploads().ofState(state.received().complete(seen), maxBytes, most));
     }
 
+    /** Like {@link #upload}, but empty if the changes can be sent only as a state. */
+    public List<byte[]> uploadJoined(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
+        int most = largestPart(maxBytes, wholeBytes);
+        return host.atomically(() -> parts.uploads().joined(state.received().complete(seen), maxBytes, most, stored));
+    }
+
     /** Like {@link #upload}, but no changes are joined, so that a server can refuse single ones. Empty if they are known only as a state. */
     public List<byte[]> uploadAsMade(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
         int most = largestPart(maxBytes, wholeBytes);

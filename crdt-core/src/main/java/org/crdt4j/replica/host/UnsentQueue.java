@@ -142,6 +142,22 @@ public final class UnsentQueue {
         }));
     }
 
+    /**
+     * Returns replacements for the entries with times that the server would refuse, in which these have the present time. It changes nothing.
+     * There are none if the log has some unsent events only as a part of a state.
+     *
+     * @param isOwn tells the identities of the device
+     */
+    public List<byte[]> withPresentTimes(Log log, VersionVector confirmed, Predicate<ReplicaId> isOwn) {
+        return host.atomically(() -> {
+            List<Message.AnyPush> own = divide(log, confirmed).stream()
+                    .flatMap(parts -> parts.unsent().stream())
+                    .filter(push -> isOwn.test(push.origin()))
+                    .toList();
+            return messages.encode(host.parts.uploads().withPresentTimes(own, confirmed));
+        });
+    }
+
     /** Returns whether work that a step has set aside can be {@linkplain #joined joined} with other work. */
     public boolean canJoin(List<byte[]> work) {
         return JoinedWork.canJoin(messages, work);

@@ -3,6 +3,7 @@ package org.crdt4j.replica.queue;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
@@ -18,6 +19,7 @@ import org.crdt4j.causality.ReplicaId;
  * @param moved all entries that have got a new identity
  * @param reductions those among them that could not go up as they were made, and of which later entries have removed some content
  * @param ended the identities of earlier steps whose entries are no longer held back under them
+ * @param undo computes what takes the step back
  * @param <R> the reasons of the {@link Verdicts}
  */
 @InternalApi
@@ -29,7 +31,18 @@ public record Reissued<R>(
         List<Piece<R>> heldBack,
         List<Move> moved,
         List<Reduction<R>> reductions,
-        Set<ReplicaId> ended) {
+        Set<ReplicaId> ended,
+        Supplier<Undo> undo) {
+
+    /**
+     * What takes a step back.
+     *
+     * @param replacements the entries that it has replaced as they were before, and an empty event for each addition
+     * @param events those of the replacements
+     * @param objects the names of the objects that these entries change
+     */
+    @InternalApi
+    public record Undo(List<byte[]> replacements, CausalContext events, Set<String> objects) {}
 
     /**
      * Entries with one outcome.

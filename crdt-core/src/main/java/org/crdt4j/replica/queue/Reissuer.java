@@ -116,7 +116,21 @@ public final class Reissuer<R> {
                 heldBack,
                 moves,
                 reductions,
-                held.ended()));
+                verdicts.holdsNothing ? Set.copyOf(verdicts.earlier.keySet()) : held.ended(),
+                this::undo));
+    }
+
+    private Reissued.Undo undo() {
+        List<Message.AnyPush> pushes = new ArrayList<>();
+        replacements.forEach(push ->
+                pushes.add(Objects.requireNonNull(entryWith(new Dot(push.origin(), push.last()))).push));
+        Set<String> objects = new HashSet<>();
+        pushes.forEach(push ->
+                QueueLog.partsOf(push).forEach(part -> objects.add(part.row().name())));
+        additions.forEach(push -> pushes.add(log.replacement(push, List.of())));
+        MutableCausalContext events = new MutableCausalContext();
+        pushes.forEach(push -> events.addInterval(push.origin(), push.first(), push.last()));
+        return new Reissued.Undo(log.encode(pushes), events.snapshot(), objects);
     }
 
     /* Consecutive verdicts with one reason are one piece of work, so that typed characters are a text. An entry stays with the one that it needs. */
@@ -154,6 +168,8 @@ public final class Reissuer<R> {
         }
         if (entry.edits.isEmpty()) {
             return;
+        } else if (verdicts.holdsNothing && entry.is(Outcome.HELD_BACK)) {
+            entry.verdict = null;
         }
         byEvent.put(new Dot(entry.push.origin(), entry.push.last()), entry);
         if (moves) {

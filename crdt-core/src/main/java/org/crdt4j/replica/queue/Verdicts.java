@@ -68,6 +68,17 @@ public final class Verdicts<R> {
     @Nullable
     Verdict<R> ofOtherDefaults;
 
+    /* whether the verdicts that hold entries back are ignored */
+    boolean holdsNothing;
+
+    /**
+     * Lets all entries wait in their places unless they are set aside or dropped, also those that are held back so far. So no entry loses
+     * content to one that leaves in the same step. A later step holds back what still has a cause.
+     */
+    public void holdNothing() {
+        holdsNothing = true;
+    }
+
     /** Names the identities of work that has returned after a revocation. Its user had not seen the other entries before it in the log. */
     public void haveReturned(Set<ReplicaId> identities) {
         returned.addAll(identities);

@@ -55,7 +55,23 @@ public record EventWatch<D>(
 
             @Override
             public D read(WireInput in) {
-                return format.read(new Watching(in, (origin, event) -> {}, origins, dots, true, null));
+                return format.read(new Watching(in, (origin, event) -> {}, origins, dots, true, time -> time, null));
+            }
+        };
+    }
+
+    /** Returns a format that reads another time in the place of each one. */
+    static <D> WireFormat<D> retiming(WireFormat<D> format, UnaryOperator<HybridTimestamp> times) {
+        return new WireFormat<>() {
+            @Override
+            public void write(D value, WireOutput out) {
+                format.write(value, out);
+            }
+
+            @Override
+            public D read(WireInput in) {
+                return format.read(
+                        new Watching(in, (origin, event) -> {}, origin -> {}, dot -> dot, false, times, null));
             }
         };
     }
@@ -67,7 +83,7 @@ public record EventWatch<D>(
 
     @Override
     public D read(WireInput in) {
-        return format.read(new Watching(in, removals, origins, dots, false, null));
+        return format.read(new Watching(in, removals, origins, dots, false, time -> time, null));
     }
 
     /** Returns this format with a meter. The meter gets about the heap of each piece as it is decoded, and may throw. */
@@ -81,7 +97,7 @@ public record EventWatch<D>(
             @Override
             public D read(WireInput in) {
                 meter.accept(HEAP_OF_A_DELTA);
-                return format.read(new Watching(in, removals, origins, dots, false, meter));
+                return format.read(new Watching(in, removals, origins, dots, false, time -> time, meter));
             }
         };
     }
@@ -92,6 +108,7 @@ public record EventWatch<D>(
             Consumer<ReplicaId> origins,
             UnaryOperator<Dot> dots,
             boolean renamesDots,
+            UnaryOperator<HybridTimestamp> times,
             @Nullable LongConsumer meter)
             implements WireInput {
 
@@ -143,7 +160,7 @@ public record EventWatch<D>(
 
         @Override
         public HybridTimestamp readTimestamp() {
-            return in.readTimestamp();
+            return times.apply(in.readTimestamp());
         }
 
         @Override

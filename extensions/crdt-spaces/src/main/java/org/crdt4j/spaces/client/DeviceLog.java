@@ -4,6 +4,7 @@ package org.crdt4j.spaces.client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -38,6 +39,9 @@ final class DeviceLog {
     private final List<byte[]> replacements = new ArrayList<>();
     private final List<byte[]> returned = new ArrayList<>();
 
+    /* the replacements that the store gets together with those of the next step */
+    private final List<byte[]> unstored = new ArrayList<>();
+
     DeviceLog(Store store, DeviceSpace loaded, Settings settings) {
         this.loaded = loaded;
         this.settings = settings;
@@ -69,6 +73,12 @@ final class DeviceLog {
         messages.addAll(arriving);
     }
 
+    /** Includes replacements that take earlier steps back. They are applied and stored with the next step. */
+    void goBack(List<byte[]> earlier) {
+        replacements.addAll(earlier);
+        unstored.addAll(earlier);
+    }
+
     /** Returns the messages with the replacements in their places. Those of the snapshot are included, since it may end with unsent pushes. */
     List<byte[]> changes() {
         return queue.replacing(replacements).apply(messages);
@@ -92,17 +102,31 @@ final class DeviceLog {
      */
     void apply(Reissued<?> step, Runnable reception) {
         messages.addAll(step.additions());
-        replacements.addAll(step.replacements());
-        long unused = loaded.unconfirmed().receive(LogRead.REPLACEMENTS, stored -> {
-            follow(step.replacements());
-            stored.addAll(step.replacements());
-        });
+        replace(step.replacements());
         reception.run();
         boolean unusedToo = loaded.addMessages(stored -> {
             ReplicaHost.of(loaded.replica())
                     .log()
                     .replay(step.additions()); // the objects have them already, but the version does not
             stored.addAll(step.additions());
+        });
+    }
+
+    /** Gives the present time to the entries that are dated in the future, and returns whether there are any. They stay in their places. */
+    boolean bringToThePresent(VersionVector confirmed, Predicate<ReplicaId> isOwn) {
+        List<byte[]> corrected = queue.withPresentTimes(log(), confirmed, isOwn);
+        if (!corrected.isEmpty()) {
+            replace(corrected);
+        }
+        return !corrected.isEmpty();
+    }
+
+    private void replace(List<byte[]> pushes) {
+        replacements.addAll(pushes);
+        unstored.addAll(pushes);
+        long unused = loaded.unconfirmed().receive(LogRead.REPLACEMENTS, stored -> {
+            follow(unstored);
+            stored.addAll(unstored);
         });
     }
 

@@ -22,10 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeldBack {
 
-    private record Refused(Entry content, SyncReason reason) {}
-
-    /* Other devices may have the same initial content, so it stays as it is. A restart forgets that it was refused. */
-    private final Map<ReplicaId, Refused> initial = new ConcurrentHashMap<>(0);
+    /* Other devices may have the same initial content, so it stays as it is. */
+    private final Map<ReplicaId, RefusedContent> initial = new ConcurrentHashMap<>(0);
 
     /* the identities that are not tried again before the next pause or connection */
     private final Set<ReplicaId> notTaken = new HashSet<>(0);
@@ -33,19 +31,38 @@ final class HeldBack {
     /* the objects whose initial content was refused until a moment ago */
     private final Set<String> unblocked = new HashSet<>(0);
 
+    private boolean hasReadRefusals;
+    private boolean hasForgotten;
     private int pauses;
     private boolean isPausing;
 
+    /** Reads the refusals of earlier runs, unless it has done so. That content is tried again with the next upload. */
+    void readRefusals(Track track) {
+        if (!hasReadRefusals) {
+            RefusedContent.read(track)
+                    .forEach(each -> initial.put(each.content().origin(), each));
+            hasReadRefusals = true;
+            forgetContentIn(track.cursor.signed().version());
+        }
+    }
+
     /** Records that a server has refused initial content. */
     void refused(Track track, Entry content, SyncReason reason) {
-        initial.put(content.origin(), new Refused(content, reason));
+        tryAlone(track, content, reason);
         notTaken.add(content.origin());
         track.receipts.fail(content.events(), reason, true);
     }
 
     /** Records that a server has refused an object with initial content. Uploads leave that content out, and it is tried after them. */
-    void tryAlone(Entry content, SyncReason reason) {
-        initial.put(content.origin(), new Refused(content, reason));
+    void tryAlone(Track track, Entry content, SyncReason reason) {
+        readRefusals(track);
+        RefusedContent refused = new RefusedContent(content, reason);
+        if (!refused.equals(initial.get(content.origin()))) {
+            Map<ReplicaId, RefusedContent> all = new HashMap<>(initial);
+            all.put(content.origin(), refused);
+            RefusedContent.write(track, all.values());
+            initial.put(content.origin(), refused);
+        }
     }
 
     /** Returns whether some refused initial content is to be tried now. */
@@ -55,25 +72,28 @@ final class HeldBack {
 
     /** Returns the last events of the initial content that a server has refused. */
     VersionVector refusedContent() {
-        return Backlog.lastEventsOf(
-                Backlog.eventsOf(initial.values().stream().map(Refused::content).toList()));
+        return Backlog.lastEventsOf(Backlog.eventsOf(
+                initial.values().stream().map(RefusedContent::content).toList()));
     }
 
     /** Returns the objects of that content, each with the reason. */
     Map<String, SyncReason> objectsOfRefusedContent() {
         Map<String, SyncReason> objects = new HashMap<>();
-        initial.values().forEach(each -> each.content.objects().forEach(name -> objects.put(name, each.reason)));
+        initial.values().forEach(each -> each.content().objects().forEach(name -> objects.put(name, each.reason())));
         return objects;
     }
 
     /** Forgets the refusals of the initial content in a version, because the server has it or the device has given it up. */
     void forgetContentIn(VersionVector version) {
-        initial.forEach((identity, refused) -> {
-            if (version.get(identity) > 0) {
-                initial.remove(identity);
-                unblocked.addAll(refused.content.objects());
-            }
-        });
+        List<Set<String>> settled = initial.values().stream()
+                .map(RefusedContent::content)
+                .filter(content -> version.get(content.origin()) > 0)
+                .map(Entry::objects)
+                .toList();
+        settled.forEach(unblocked::addAll);
+        /* The other initial events of an object were refused together with that one. */
+        hasForgotten |= initial.values()
+                .removeIf(refused -> settled.contains(refused.content().objects()));
     }
 
     /** Returns whether some work may have been held back for initial content that has stopped being in its way. */
@@ -91,7 +111,7 @@ final class HeldBack {
     SyncReason reason(List<Work> setAside) {
         return Stream.concat(
                         setAside.stream().filter(Work::isHeldBack).map(Work::reason),
-                        initial.values().stream().map(Refused::reason))
+                        initial.values().stream().map(RefusedContent::reason))
                 .findFirst()
                 .orElse(null);
     }
@@ -101,10 +121,10 @@ final class HeldBack {
         Set<ReplicaId> due = new HashSet<>();
         Set<String> blocked = new HashSet<>();
         initial.forEach((identity, refused) -> {
-            boolean isTooLarge =
-                    refused.content.isTooLarge() && refused.content.bytes() > UploadParts.largest(backlog.track.client);
+            boolean isTooLarge = refused.content().isTooLarge()
+                    && refused.content().bytes() > UploadParts.largest(backlog.track.client);
             if (notTaken.contains(identity) || isTooLarge) {
-                blocked.addAll(refused.content.objects());
+                blocked.addAll(refused.content().objects());
             } else {
                 due.add(identity);
             }
@@ -158,6 +178,10 @@ final class HeldBack {
     /** Forgets what a server has got, and gives up work whose entries are not in the space. The device must have stored the answer. */
     void answered(Track track, VersionVector server) {
         forgetContentIn(server);
+        if (hasForgotten) { // a refusal that a crash leaves in the store is forgotten again
+            RefusedContent.write(track, initial.values());
+            hasForgotten = false;
+        }
         SetAsideStore setAsideStore = track.client.setAsideStore;
         setAsideStore.discard(setAsideStore.inSpace(track.space).stream()
                 .filter(work -> server.covers(work.lastEvent()))

@@ -86,8 +86,8 @@ final class RefusedState {
             return false;
         }
         /* The rule may accept that content without the changes of the user, so it is tried by itself. */
-        initial.forEach(content ->
-                track.heldBack.tryAlone(content, reasonOf(content.objects()).orElseThrow()));
+        initial.forEach(content -> track.heldBack.tryAlone(
+                track, content, reasonOf(content.objects()).orElseThrow()));
         return true;
     }
 
@@ -170,7 +170,7 @@ final class RefusedState {
          * follows the state as a push, so that it can be sent alone.
          */
         List<byte[]> snapshot = concat(concat(refusal.answer(), next.messages()), concat(content, droppedContent()));
-        if (!client.setAsideStore.record(track, lastStep, step, pieces, List.of(), List.of())
+        if (!client.setAsideStore.record(track, lastStep, step, pieces, List.of(), List.of(), null)
                 || !store.snapshot(track.space, loaded.head(), Entries.pack(snapshot))) {
             throw new ReissueStep.Postponed();
         }

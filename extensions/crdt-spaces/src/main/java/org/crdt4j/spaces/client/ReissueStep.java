@@ -51,6 +51,8 @@ final class ReissueStep {
     private final DeviceLog log;
     private final byte @Nullable [] lastStep;
 
+    private final List<Reissued.Move> movesBack = new ArrayList<>();
+
     /* whether the server has just refused what this step holds back */
     private boolean isAfterRefusal;
 
@@ -106,6 +108,14 @@ final class ReissueStep {
         isAfterRefusal = reason.kind() == SyncReason.Kind.CONFLICTING_CLASSES;
     }
 
+    /** Sets aside entries that a rule has just refused. */
+    void refuse(Map<Entry, SyncReason> refused) {
+        originals.refuse(refused).ifPresent(earlier -> {
+            log.goBack(earlier.undo().replacements());
+            earlier.origins().forEach((now, then) -> movesBack.add(new Reissued.Move(now, then)));
+        });
+    }
+
     /** Takes the step. Returns false, with nothing changed, if the entries cannot be separated from each other. */
     boolean take() {
         return take(List.of(), VersionVector.empty(), () -> {});
@@ -132,7 +142,7 @@ final class ReissueStep {
                 .filter(work -> identities.contains(work.identity()))
                 .toList();
         try {
-            record(result, ended, backlog.version.join(server));
+            record(result, ended, backlog.version.join(server), !arriving.isEmpty());
             log.apply(result, reception);
             report(result, ended);
         } catch (RuntimeException | Error failure) { // the store treats it like a crash, but futures may not follow
@@ -153,10 +163,12 @@ final class ReissueStep {
     }
 
     /* Discarded work stays until the server has its empty events, or a lost step would bring its content back. */
-    private void record(Reissued<SyncReason> result, List<Work> ended, VersionVector base) {
+    private void record(Reissued<SyncReason> result, List<Work> ended, VersionVector base, boolean receives) {
         List<SetAsideStore.Piece> pieces = new ArrayList<>();
         for (Piece<SyncReason> piece : result.setAside()) {
+            /* An older entry that is refused next must not hide the values of this piece. */
             boolean canJoin = piece.reason().kind() == SyncReason.Kind.RULE
+                    && !originals.bringsContentBack()
                     && ReplicaHost.of(backlog.loaded.replica()).unsent().canJoin(piece.pushes());
             pieces.add(new SetAsideStore.Piece(
                     piece.entries(), piece.reason(), readable(piece), Work.Place.ASIDE, null, canJoin));
@@ -178,9 +190,12 @@ final class ReissueStep {
         }
         LastStep next = new LastStep(
                 LastStep.of(lastStep).number() + 1, client.device.time().instant(), result.emptied());
+        List<Work> changed = originals.after(result, moves);
+        EarlierQueue earlier = originals.earlierAfter(
+                result, pieces.stream().anyMatch(piece -> piece.place() == Work.Place.ORIGINAL), receives);
         List<Work> replaced = new ArrayList<>(originals.discarded);
         ended.stream().filter(Work::isHeldBack).forEach(replaced::add);
-        if (!client.setAsideStore.record(track, lastStep, next, pieces, originals.after(result, moves), replaced)) {
+        if (!client.setAsideStore.record(track, lastStep, next, pieces, changed, replaced, earlier)) {
             throw new Postponed();
         }
     }
@@ -199,11 +214,16 @@ final class ReissueStep {
     }
 
     private void report(Reissued<SyncReason> result, List<Work> ended) {
+        if (!movesBack.isEmpty()) {
+            track.receipts.moved(movesBack);
+        }
         track.receipts.setAside(result.setAside());
         for (Reduction<SyncReason> reduction : result.reductions()) {
             Piece<SyncReason> piece = reduction.original();
             track.receipts.fail(
-                    piece.entries(), piece.reason(), !reduction.rest().isEmpty());
+                    piece.entries(),
+                    piece.reason(),
+                    !reduction.rest().isEmpty() || !piece.pushes().isEmpty());
         }
         result.heldBack().forEach(piece -> track.receipts.fail(piece.entries(), piece.reason(), true));
         track.receipts.moved(result.moved());

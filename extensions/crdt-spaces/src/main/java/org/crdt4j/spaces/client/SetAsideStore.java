@@ -10,11 +10,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
@@ -40,6 +43,7 @@ final class SetAsideStore {
     private static final String PREFIX = Secrets.SET_ASIDE;
     private static final String CHANGES = "changes of ";
     private static final String SURROUNDINGS = "surroundings of ";
+    private static final String QUEUE = "queue before ";
     private static final String REVOCATION = "revocation of ";
     private static final int PAGE = 500;
 
@@ -213,6 +217,7 @@ final class SetAsideStore {
      *
      * @param before the mark of the last step when this one began
      * @param changed new descriptions of earlier work
+     * @param earlier is stored beside one of the originals, in place of what they had
      * @return false, with nothing changed, if another program has taken a step since
      */
     @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
@@ -222,7 +227,8 @@ final class SetAsideStore {
             LastStep step,
             List<Piece> pieces,
             List<Work> changed,
-            List<Work> replaced) {
+            List<Work> replaced,
+            @Nullable EarlierQueue earlier) {
         Edit edit = new Edit();
         changed.forEach(edit::describe);
         replaced.forEach(edit::remove);
@@ -230,6 +236,13 @@ final class SetAsideStore {
             String key =
                     "refused " + piece.entries.origin(0) + " " + piece.entries.intervals(0)[0];
             edit.add(track.space, key, track.cursor.signed().generation(), piece);
+        }
+        List<Work> originals = Stream.concat(withHidden(track.space).stream(), edit.written.stream())
+                .filter(work -> work.isOriginal() && !replaced.contains(work))
+                .toList();
+        originals.forEach(work -> edit.marks.put(QUEUE + work.mark(), null));
+        if (earlier != null && !originals.isEmpty()) {
+            edit.marks.put(QUEUE + originals.get(0).mark(), earlier.toBytes());
         }
         String mark = LastStep.markOf(track.space);
         edit.marks.put(mark, step.toBytes());
@@ -244,6 +257,15 @@ final class SetAsideStore {
             }
         }
         return isWritten;
+    }
+
+    /** Returns the way back that is stored beside one of some originals. */
+    Optional<EarlierQueue> earlierQueue(List<Work> originals) {
+        return originals.stream()
+                .map(work -> client.spaces.deviceStore().mark(Secrets.SPACE, QUEUE + work.mark()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(EarlierQueue::of);
     }
 
     /** Returns the time for new work, as exactly as it is stored. */
@@ -369,12 +391,14 @@ final class SetAsideStore {
         }
 
         private void describe(Work work) {
-            marks.put(work.mark(), work.toBytes());
+            if (marks.put(work.mark(), work.toBytes()) != null) { // an original is set aside as an entry
+                written.removeIf(earlier -> earlier.mark().equals(work.mark()));
+            }
             written.add(work);
         }
 
         private void remove(Work work) {
-            List.of("", CHANGES, SURROUNDINGS).forEach(prefix -> marks.put(prefix + work.mark(), null));
+            List.of("", CHANGES, SURROUNDINGS, QUEUE).forEach(prefix -> marks.put(prefix + work.mark(), null));
         }
     }
 

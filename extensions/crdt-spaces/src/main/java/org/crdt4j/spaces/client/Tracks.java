@@ -194,5 +194,8 @@ final class Tracks {
             track.cursor = stored(track.space, head.generation());
             track.hasSynced = track.cursor.hasAnswer();
         }
+        if (track.hasUnsent()) {
+            track.heldBack.readRefusals(track);
+        }
     }
 }

@@ -159,18 +159,12 @@ record Work(
 
     /** Returns such work as an original again, because the log has lost that step. */
     Work asOriginal() {
-        return new Work(
-                mark,
-                space,
-                reason,
-                time,
-                generation,
-                base,
-                end,
-                objects,
-                Place.ORIGINAL,
-                CausalContext.empty(),
-                links);
+        return asOriginalOf(CausalContext.empty());
+    }
+
+    /** Returns this work as an original that is deleted if one of some entries turns out to be waiting with its content. */
+    Work asOriginalOf(CausalContext some) {
+        return new Work(mark, space, reason, time, generation, base, end, objects, Place.ORIGINAL, some, links);
     }
 
     /** Whether it is sent when the user may write to its space again. */

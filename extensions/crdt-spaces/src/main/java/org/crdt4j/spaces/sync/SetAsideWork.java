@@ -25,9 +25,14 @@ import org.crdt4j.replica.ReplicaObjects;
  * changes back or the work is discarded.
  *
  * <p>Values of one object that were held back together are sent together. A held-back transaction is sent without what later changes have
- * removed or overwritten. It therefore shares the outcome of those changes: if one of them is refused, the transaction is set aside with all its
- * content. A later change that needs held-back work or removes a part of it makes a new piece in its place and ends the undo histories of the
- * space, so get the list again before you use it. Each held-back piece adds about 15 bytes to the version of its space.
+ * removed or overwritten, and not before them. A later change that needs held-back work or removes a part of it makes a new piece in its place
+ * and ends the undo histories of the space, so get the list again before you use it. Each held-back piece adds about 15 bytes to the version of
+ * its space.
+ *
+ * <p>If a rule refuses such a removal, the transaction gets its content back and stays held back. It is set aside with all its content instead if,
+ * after the first attempt to send the removal and before its refusal, the user has changed one of the objects concerned again or discarded work,
+ * the device has replaced its initial content, or the server has stored a part of that upload. The last case includes a removal that was held
+ * back itself.
  *
  * <p>Revoked work counts as unsent. Its space is {@code DENIED}, or {@code REFUSED} while the user may only read. If the user removes
  * a held-back value, that value is never sent, and the changes that were held back only because of it are sent.
@@ -41,6 +46,8 @@ import org.crdt4j.replica.ReplicaObjects;
  *   <li>The earlier change adds an item to a list with ids or to a movable list, or a node to a tree. The later one edits or moves that item or
  *       node, or puts a node below it. A new value for an item of a movable list is still sent.
  *   <li>The earlier change creates a document. The later one edits its record, whose constructor needs a value of the earlier change.
+ *   <li>The earlier change removes a part of a text, a list, a counter, a remove-wins set or a document, and is refused or discarded. The later
+ *       one deletes, resets or clears all of it.
  *   <li>The earlier change inserts rich text, and the later one formats only that text.
  *   <li>Both append to one causal log, and the earlier change is held back.
  *   <li>Both change one operation-based object, and the earlier change is refused. The later one overwrites or removes its value, or inserts beside

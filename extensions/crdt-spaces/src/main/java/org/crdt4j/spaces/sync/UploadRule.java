@@ -39,7 +39,7 @@ import java.util.List;
  *   <li>One update of an object is larger than a message of the codec.
  *   <li>A snapshot has merged changes from before the first sign-in. Even without one, changes of that time that were stored together are one
  *       change.
- *   <li>The changes are dated more than a minute ahead of the server's clock.
+ *   <li>The changes follow a stored write that is dated more than a minute ahead of the server's clock.
  * </ul>
  *
  * <p>If the rule accepts the combined effect, the server stores only that, and no value that a later change of the upload has

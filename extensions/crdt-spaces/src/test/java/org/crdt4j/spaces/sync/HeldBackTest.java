@@ -47,6 +47,8 @@ import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change that the server cannot take for now holds back only what depends on it, and goes up by itself when the server can. */
 @Tag("slow")
@@ -771,26 +773,27 @@ final class HeldBackTest {
                 work.counter("taken").value());
     }
 
-    @Test
-    void aRefusedRemovalTakesNothingFromAHeldBackTransaction() {
-        for (String removed : List.of("photos", "tags")) {
-            holdBackAPhotoWithATag();
-            offline(() -> space.update(tx -> {
-                if (removed.equals("tags")) {
-                    tx.set("tags").clear();
-                } else {
-                    tx.list("photos").clear();
-                }
-                tx.register("price").assign(1);
-            }));
-            until(() -> space.sync().status().state() == State.STORED);
+    @ParameterizedTest
+    @ValueSource(strings = {"photos", "tags"})
+    void aRefusedRemovalTakesNothingFromAHeldBackTransaction(String removed) {
+        holdBackAPhotoWithATag();
+        offline(() -> space.update(tx -> {
+            if (removed.equals("tags")) {
+                tx.set("tags").clear();
+            } else {
+                tx.list("photos").clear();
+            }
+            tx.register("price").assign(1);
+        }));
+        until(() -> setAside().equals(List.of(Set.of(removed, "price"), Set.of("photos", "tags", "taken"))));
 
-            assertEquals(2, setAside().size());
-            assertEquals(List.of(List.of(LARGE), Set.of("beach"), 1L), contentOfTheWorkWithThePhoto());
-            assertEquals(0, office().counter("taken").value());
-            assertEquals(0, space.counter("taken").value());
-            space.sync().setAside().forEach(SetAsideWork::discard);
-        }
+        assertEquals(List.of(List.of(LARGE), Set.of("beach"), 1L), contentOfTheWorkWithThePhoto());
+        assertEquals(0, office().counter("taken").value());
+        assertEquals(1, space.counter("taken").value());
+        Space office = upgrade(newer(this::withRule));
+        assertEquals(List.of(LARGE), office.list("photos").elements());
+        assertEquals(Set.of("beach"), office.set("tags").snapshot());
+        assertEquals(1, office.counter("taken").value());
     }
 
     @Test

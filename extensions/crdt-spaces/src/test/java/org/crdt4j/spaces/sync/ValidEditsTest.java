@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import org.crdt4j.document.MergeById;
+import org.crdt4j.faults.Cable;
+import org.crdt4j.faults.Devices;
+import org.crdt4j.faults.Devices.Device;
+import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.Transaction;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A refusal takes the refused change and what depends on it, and nothing else. */
+@Tag("slow")
+final class ValidEditsTest {
+
+    record Task(String id, String title) {}
+
+    record Plan(@MergeById("id") List<Task> tasks) {}
+
+    private static final String SPACE = "s";
+    private static final String LARGE = "x".repeat(100_000);
+
+    private final Devices devices = new Devices();
+    private final MemoryStore database = new MemoryStore();
+    private final MemoryStore file = new MemoryStore();
+    private volatile String forbidden = "price";
+    private Server server = serve(64 << 10);
+    private Device ann = start();
+
+    @AfterEach
+    void close() {
+        devices.close();
+    }
+
+    private Server serve(int maxMessageBytes) {
+        return devices.server(
+                database,
+                settings -> settings,
+                endpoint -> endpoint.maxMessageBytes(maxMessageBytes)
+                        .rule((user, upload) -> upload.names().contains(forbidden)
+                                ? Verdict.refuse("the office sets it")
+                                : Verdict.accept()));
+    }
+
+    private Device start() {
+        Cable cable = new Cable(server.endpoint());
+        cable.cut();
+        return devices.device(() -> "ann", cable, file);
+    }
+
+    /* The app starts again, without a network. */
+    private void restart() {
+        ann.spaces().close();
+        ann = start();
+    }
+
+    private Space space() {
+        return ann.space(SPACE);
+    }
+
+    private Space office() {
+        return server.space(SPACE);
+    }
+
+    /* Connects, and waits until a further change is stored, which follows all that can go ahead. */
+    private void send() {
+        CompletableFuture<Void> last =
+                space().sync().confirm(() -> space().counter("rounds").increment());
+        ann.goOnline();
+        done(last);
+    }
+
+    private void sendToALargerServer() {
+        server = serve(4 << 20);
+        restart();
+        ann.goOnline();
+        ann.synced(SPACE);
+    }
+
+    private void withAPrice(Consumer<ReplicaObjects> change) {
+        space().update(tx -> {
+            change.accept(tx);
+            tx.register("price").assign(1);
+        });
+    }
+
+    private void beginWith(Consumer<Space> content) {
+        content.accept(space());
+        send();
+        ann.goOffline(SPACE);
+    }
+
+    private List<Set<String>> setAside() {
+        return space().sync().setAside().stream().map(SetAsideWork::objects).toList();
+    }
+
+    private static SyncException failureOf(CompletableFuture<Void> answer) {
+        return assertInstanceOf(
+                SyncException.class,
+                assertThrows(CompletionException.class, () -> done(answer)).getCause());
+    }
+
+    @Test
+    void anItemThatIsHeldBackStaysWhenItsMoveIsRefused() {
+        space().document("plan")
+                .update(it -> it.at("tasks").records(Task.class, "id").add(new Task("a", LARGE)));
+        withAPrice(tx -> tx.document("plan")
+                .update(it -> it.at("tasks").records(Task.class, "id").moveToEnd("a")));
+        space().document("plan").update(it -> it.at("name").assign("week"));
+        send();
+        sendToALargerServer();
+
+        assertEquals(
+                List.of(new Task("a", LARGE)),
+                office().document("plan").read(Plan.class).tasks());
+        assertEquals(List.of(Set.of("plan", "price")), setAside());
+    }
+
+    @Test
+    void ofTwoRemovalsFromAHeldBackChangeOnlyTheAcceptedOneCounts() {
+        beginWith(space -> space.update(tx -> {
+            tx.list("photos").add(LARGE);
+            tx.set("tags").addAll(List.of("beach", "rain"));
+            tx.counter("taken").increment();
+        }));
+        space().set("tags").remove("rain");
+        withAPrice(tx -> tx.set("tags").remove("beach"));
+        space().counter("taken").increment(10);
+        send();
+
+        assertEquals(Set.of("beach"), space().set("tags").snapshot());
+        assertEquals(10, office().counter("taken").value());
+        sendToALargerServer();
+        assertEquals(Set.of("beach"), office().set("tags").snapshot());
+        assertEquals(List.of(LARGE), office().list("photos").elements());
+        assertEquals(11, office().counter("taken").value());
+        assertEquals(List.of(Set.of("price", "tags")), setAside());
+        assertEquals(List.of(), file.marks(Secrets.SPACE, "queue before ", "", 10));
+    }
+
+    @Test
+    void aChangeStaysWhenItsRemovalIsHeldBackWithItAndThenRefused() {
+        space().document("plan")
+                .update(it -> it.at("tasks").records(Task.class, "id").add(new Task("a", LARGE)));
+        space().update(tx -> {
+            tx.document("plan").update(it -> it.at("tasks", "a", "note").assign("first"));
+            tx.set("tags").add("beach");
+        });
+        withAPrice(tx -> {
+            tx.document("plan").update(it -> it.at("tasks", "a", "note").assign("second"));
+            tx.set("tags").remove("beach");
+        });
+        send();
+        sendToALargerServer();
+
+        assertEquals(Set.of("beach"), office().set("tags").snapshot());
+        assertEquals(
+                Optional.of("first"),
+                office().document("plan").read(it -> it.at("tasks", "a", "note").value()));
+        assertEquals(List.of(Set.of("plan", "price", "tags")), setAside());
+    }
+
+    /* The server has by then confirmed the numbers that the whole change had, so the device cannot go back. */
+    @Test
+    void aLargeChangeIsSetAsideWholeIfItsRemovalHasWaitedForAnotherServer() {
+        space().update(tx -> {
+            tx.list("photos").add(LARGE + "!");
+            tx.set("tags").add("beach");
+        });
+        withAPrice(tx -> {
+            tx.list("photos").add(LARGE + "?");
+            tx.set("tags").remove("beach");
+        });
+        send();
+        sendToALargerServer();
+
+        assertEquals(List.of(), office().list("photos").elements());
+        assertEquals(
+                List.of(Set.of("beach")),
+                space().sync().setAside().stream()
+                        .filter(work -> !work.objects().contains("price"))
+                        .map(work -> work.read().set("tags").snapshot())
+                        .toList());
+    }
+
+    @Test
+    void afterARestartNoChangeOvertakesThoseThatWaitForInitialContent() {
+        forbidden = "notes";
+        space().initialize(tx -> tx.map("notes").put("welcome", "hello"));
+        space().map("notes").put("first", "milk");
+        send();
+        restart();
+        CompletableFuture<Void> later =
+                space().sync().confirm(() -> space().map("notes").put("second", "tea"));
+        send();
+        assertTrue(failureOf(later).mayStillBeSent());
+
+        forbidden = "price";
+        restart();
+        send();
+        until(() -> setAside().isEmpty());
+        assertEquals(
+                Map.of("welcome", "hello", "first", "milk", "second", "tea"),
+                office().map("notes").snapshot());
+        until(() -> file.mark(SPACE, "refused initial content") == null);
+    }
+
+    @Test
+    void refusedInitialContentThatReturnsAfterARevocationGivesWayToThatOfTheServer() {
+        forbidden = "notes";
+        Consumer<Transaction> defaults = tx -> tx.list("notes").add("welcome");
+        space().initialize(defaults);
+        space().list("notes").add("tea");
+        send();
+        devices.access.put("ann " + SPACE, Access.NONE);
+        server.endpoint().accessChanged(SPACE);
+        ann.await(SPACE, SyncStatus.State.DENIED);
+        space().list("notes").add("milk");
+        restart();
+        space().initialize(defaults);
+        devices.access.put("ann " + SPACE, Access.WRITE);
+        send();
+
+        ann.goOffline(SPACE);
+        done(office().confirm(() -> office().initialize(tx -> tx.list("notes").add("hello"))));
+        forbidden = "price";
+        send();
+        ann.synced(SPACE);
+        assertEquals(
+                Set.of("hello", "tea", "milk"),
+                Set.copyOf(office().list("notes").elements()));
+    }
+
+    @Test
+    void aClearingIsSetAsideWithTheRefusedRemovalBeforeIt() {
+        beginWith(space -> {
+            space.text("note").append("keep this");
+            space.counterMap("stock").increment("nails", 7);
+            space.removeWinsSet("guests").addAll(List.of("bob", "cy"));
+        });
+        withAPrice(tx -> {
+            tx.text("note").delete(0, 5);
+            tx.counterMap("stock").remove("nails");
+            tx.removeWinsSet("guests").remove("bob");
+        });
+        space().counterMap("stock").increment("nails", 1);
+        List<CompletableFuture<Void>> clearings = List.of(
+                space().sync().confirm(() -> space().text("note").delete()),
+                space().sync().confirm(() -> space().counterMap("stock").remove("nails")),
+                space().sync().confirm(() -> space().removeWinsSet("guests").clear()));
+        space().counterMap("stock").increment("screws", 2);
+        send();
+
+        clearings.forEach(answer -> assertFalse(failureOf(answer).mayStillBeSent()));
+        for (Space each : List.of(space(), office())) {
+            assertEquals("keep this", each.text("note").toString());
+            assertEquals(8, each.counterMap("stock").get("nails"));
+            assertEquals(2, each.counterMap("stock").get("screws"));
+            assertEquals(Set.of("bob", "cy"), each.removeWinsSet("guests").snapshot());
+        }
+    }
+
+    @Test
+    void aDeletedDocumentDoesNotReturnInPart() {
+        beginWith(space -> space.document("plan").update(it -> {
+            it.at("name").assign("week");
+            it.at("tasks").records(Task.class, "id").add(new Task("a", "shop"));
+        }));
+        Optional<Object> whole = office().plainValue("plan");
+        withAPrice(tx -> tx.document("plan")
+                .update(it -> it.at("tasks").records(Task.class, "id").remove("a")));
+        space().document("plan").delete();
+        send();
+
+        assertEquals(whole, office().plainValue("plan"));
+    }
+
+    @Test
+    void removalsThatDoNotDependOnARefusedChangeAreSent() {
+        beginWith(space -> {
+            space.text("note").append("keep this");
+            space.text("draft").append("old");
+            space.document("plan").update(it -> it.at("name").assign("week"));
+        });
+        withAPrice(tx -> {
+            tx.text("note").delete(0, 5);
+            tx.text("draft").append(" and new");
+            tx.document("plan").update(it -> it.at("name").assign("month"));
+        });
+        space().text("note").delete(0, 4);
+        space().text("draft").delete();
+        space().document("plan").delete();
+        send();
+
+        assertEquals("keep ", office().text("note").toString());
+        assertEquals(List.of("note", "rounds"), office().names("", "", 10));
+    }
+
+    @Test
+    void changesThatAreDatedInTheFutureAreRefusedOneByOne() {
+        beginWith(space -> space.map("prices").put("tea", 2));
+        ann.cable().skew = Duration.ofDays(400);
+        space().map("prices").put("milk", 1);
+        withAPrice(tx -> tx.map("prices").put("tea", 0));
+        space().map("prices").put("photo", LARGE);
+        space().map("prices").put("milk", 3);
+        send();
+
+        assertEquals(Map.of("tea", 2, "milk", 3), office().map("prices").snapshot());
+        sendToALargerServer();
+        assertEquals(
+                Map.of("tea", 2, "milk", 3, "photo", LARGE),
+                office().map("prices").snapshot());
+        assertEquals(List.of(Set.of("price", "prices")), setAside());
+    }
+}
