@@ -58,10 +58,10 @@ final class Author {
         } else if (target != null && kind == 4 && place.canClear()) {
             place.clear(objects, target);
             seen.forEach(edit -> replace(change, edit, true));
-            /* It also clears what the user's earlier removals have left because they were refused. */
             place.edits.stream()
-                    .filter(edit -> edit.replacedBy.stream().anyMatch(other -> other.author.equals(change.author)))
-                    .forEach(edit -> edit.perhapsReplacedBy.add(change));
+                    .flatMap(edit -> edit.replacedBy.stream())
+                    .filter(earlier -> earlier != change && earlier.author.equals(change.author))
+                    .forEach(change.clearsAfter::add);
             record(change, target, "clears " + place);
         } else if (target != null && kind < 6 && place.canMove()) {
             place.move(objects, target);
@@ -125,6 +125,10 @@ final class Author {
         record(change, target, "removes " + target.item);
     }
 
+    /*
+     * Each user has registers of their own, except in the items of a list. This is a limit of the model: the ledger cannot see the times that
+     * decide between concurrent writes. LosingWritesTest has such writes.
+     */
     private static boolean isSameRegister(Edit one, Edit other) {
         return one.place.is(ITEMS)
                 ? one.item == other.item && one.component.equals(other.component) && !one.component.equals("remark")

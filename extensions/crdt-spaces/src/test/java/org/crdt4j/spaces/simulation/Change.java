@@ -28,6 +28,9 @@ final class Change {
     /** The changes whose values it has removed or overwritten. It may wait with them, but it is not refused with them. */
     final List<Change> replaces = new ArrayList<>();
 
+    /** The earlier removals from a place that it clears. It is refused with them, since its user has not seen what comes back. */
+    final List<Change> clearsAfter = new ArrayList<>();
+
     /** Whether the store of its author has confirmed it. Until then it may be lost as a whole. */
     boolean isSaved;
 

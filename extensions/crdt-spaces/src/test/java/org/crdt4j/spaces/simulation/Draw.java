@@ -28,12 +28,9 @@ final class Draw {
     final boolean hasShutdowns;
 
     /**
-     * Whether users also set their dates forward. A device then sends its changes as one state, and a refusal of one takes the others with
-     * it. So this is drawn if the servers refuse no value. {@code -Dcrdt4j.with=LATER_DATES} draws it in every story, and some of those fail.
+     * Whether users set the dates of their devices back or forward for some changes. {@code -Dcrdt4j.without=DATES} leaves that out, and
+     * {@code -Dcrdt4j.with=DATES} draws it in every story.
      */
-    final boolean hasLaterDates;
-
-    /** Whether users set the dates of their devices back for some changes. {@code -Dcrdt4j.without=DATES} leaves that out. */
     final boolean hasDates;
 
     /** Whether the servers listen to the space. {@code -Dcrdt4j.without=LISTENERS} leaves that out. */
@@ -62,8 +59,8 @@ final class Draw {
         hasShutdowns = mayHaveShutdowns && random("shutdowns").nextInt(100) < 60 && !without.contains("SHUTDOWN");
         boolean refuses = Stream.of(Feature.OWN_RULE, Feature.READ_ONLY, Feature.TOO_LARGE, Feature.UNKNOWN_CLASS)
                 .anyMatch(this::has);
-        hasLaterDates = !refuses || "LATER_DATES".equals(System.getProperty("crdt4j.with"));
-        hasDates = (hasLaterDates || random("dates").nextInt(100) < 30) && !without.contains("DATES");
+        boolean isAskedFor = "DATES".equals(System.getProperty("crdt4j.with"));
+        hasDates = (isAskedFor || !refuses || random("dates").nextInt(100) < 30) && !without.contains("DATES");
         hasListeners = random("listeners").nextInt(100) < 60 && !without.contains("LISTENERS");
         String names = System.getProperty("crdt4j.places", ".*");
         List<List<Place<?>>> groups = Places.groups().stream()

@@ -94,7 +94,7 @@ final class Ledger {
 
     /*
      * A store without a server joins the changes of an object, so these may share one outcome. A snapshot also waits as a whole for a value that
-     * the server cannot take.
+     * the server cannot take. This is a limit of the design: such a store keeps no single transactions, which a server could refuse one by one.
      */
     private void merge(String user) {
         List<Change> early = of(user).toList();
@@ -187,11 +187,16 @@ final class Ledger {
                         || change.isDisputed
                         || change.isInStateWithRefusedDefaults
                         || change.edits.stream().anyMatch(edit -> edit.sort == Edit.Sort.FORBIDDEN),
-                change -> Stream.concat(change.needs.stream(), removersOfHeld(change)),
+                change -> Stream.of(change.needs.stream(), change.clearsAfter.stream(), removersOfHeld(change))
+                        .flatMap(Function.identity()),
                 outcomes);
     }
 
-    /* What is left of a held-back change has no meaning without the changes that have removed its other values. */
+    /*
+     * What is left of a held-back change waits for the changes that have removed its other values. A move is no such change. If one of them is
+     * refused, the device brings the values back, but only while it can take back the removal. A user cannot see whether it still can, so the
+     * model also accepts that the change is set aside whole. ValidEditsTest has both outcomes.
+     */
     private static Stream<Change> removersOfHeld(Change change) {
         return change.mayBeHeld
                 ? change.edits.stream()
@@ -243,16 +248,26 @@ final class Ledger {
     }
 
     /* A removal that is set aside takes nothing from a change that is stored. */
-    private static boolean mayBeAbsent(Edit edit, Map<Change, Outcome> outcomes) {
+    private boolean mayBeAbsent(Edit edit, Map<Change, Outcome> outcomes) {
         Change change = edit.change;
-        if (edit.mayHaveExpired || edit.item.mayHaveExpired) { // a client does not bring back an item that it edits
+        /* A limit of the time to live: expiry removes an item, and an edit that meets the removal of its item does not bring that back. */
+        if (edit.mayHaveExpired || edit.item.mayHaveExpired) {
             return true;
         } else if (outcomes.get(change) == Outcome.STORED) {
-            return edit.perhapsReplacedBy.stream().anyMatch(later -> outcomes.get(later) != Outcome.NOT_STORED);
+            return edit.perhapsReplacedBy.stream().anyMatch(later -> outcomes.get(later) != Outcome.NOT_STORED)
+                    || edit.replacedBy.stream().anyMatch(removal -> isOvertakenByAClearing(removal, outcomes));
         }
         return !edit.perhapsReplacedBy.isEmpty()
                 || change.mayBeDiscarded
                 || (!change.isSaved && outcomes.get(change) == Outcome.UNKNOWN);
+    }
+
+    /* A clearing does not wait for a removal that is held back, since its user has asked for both. */
+    private boolean isOvertakenByAClearing(Change removal, Map<Change, Outcome> outcomes) {
+        return removal.mayBeHeld
+                && changes.stream()
+                        .anyMatch(later ->
+                                later.clearsAfter.contains(removal) && outcomes.get(later) != Outcome.NOT_STORED);
     }
 
     /** Checks that each process that still runs has answered all calls of {@code confirm}. */

@@ -143,7 +143,10 @@ final class Office implements World.Application {
                         .forEach(edit -> find(Finding.Kind.LEAKED, "a frame to " + user + " has " + edit)));
     }
 
-    /* No listener hears such a value. It is part of the data of its type, or it has lost against a concurrent change. */
+    /*
+     * A limit of rules, which see only the result of a merge: the value is part of the data of its type, or it has lost against a concurrent
+     * change. No listener hears it.
+     */
     private static boolean mayBeStoredHidden(Edit edit) {
         boolean keepsReplaced = edit.place.is(KEEPS_REMOVED) || edit.place.is(OPERATIONS);
         return (keepsReplaced && !edit.replacedBy.isEmpty())

@@ -183,7 +183,7 @@ final class OutcomeStory implements AutoCloseable {
     }
 
     private void changeAtAnotherDate(World.Device device, SplittableRandom random) {
-        boolean isLater = draw.hasLaterDates && world.agenda.random("date").nextBoolean();
+        boolean isLater = world.agenda.random("date").nextBoolean();
         note(device.name + " sets the date " + (isLater ? "forward" : "back") + " for one change");
         world.count(device.isOffline ? "dates set offline" : "dates set online");
         device.skew = Duration.ofDays(isLater ? 400 : -400);
@@ -320,7 +320,10 @@ final class OutcomeStory implements AutoCloseable {
         }
     }
 
-    /* One device has all that the database loses, and unsent changes too. So no change may be missing afterwards. */
+    /*
+     * One device has all that the database loses, and unsent changes too. So no change may be missing afterwards. This is a limit of the model:
+     * the ledger has no outcome for a confirmed change that no replica has. ClientsSimulationTest restores at any moment.
+     */
     private void restore(World.Device keeper, SplittableRandom random) {
         List<World.Device> online =
                 world.devices.stream().filter(device -> !device.isOffline).toList();
