@@ -41,6 +41,7 @@ final class SameBehaviourTest {
         add(programs, TextStories::new);
         add(programs, SpaceStories::new);
         add(programs, RecordStories::new);
+        add(programs, BytesStories::new);
         return programs;
     }
 
