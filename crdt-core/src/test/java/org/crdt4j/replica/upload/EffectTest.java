@@ -32,7 +32,7 @@ final class EffectTest {
     void aRemovalStaysInThePushOfItsUserAlsoIfInitialContentFollows() {
         Effect both = removal(USER, CausalContext.of(REMOVED)).join(removal(CONTENT, CausalContext.empty()));
 
-        List<ReplicaId> removers = both.merged(CODEC).stream()
+        List<ReplicaId> removers = both.merged(CODEC, key -> null).stream()
                 .filter(push -> CODEC.decode(
                                 EnableWinsFlag.type().format(),
                                 push.parts().get(0).row().content())
