@@ -127,7 +127,6 @@ final class Family implements AutoCloseable {
         device(user).lists.sync().setAside().forEach(SetAsideWork::discard);
     }
 
-    /* two restores at once would both count */
     synchronized void restore(long revision) {
         if (!steps.containsKey(revision)) {
             throw new IllegalArgumentException("the history shows no revision " + revision);

@@ -180,6 +180,12 @@ public final class JdbcStore implements Store {
         });
     }
 
+    @InternalApi
+    @Override
+    public Subscription reserve(boolean isDevice) {
+        return call("take a lease", ready -> ready instanceof Sqlite sqlite ? sqlite.reserve(isDevice) : () -> {});
+    }
+
     @Override
     public Lease lease(Duration duration) {
         return call("take a lease", ready -> JdbcLease.take(ready, listeners, null, true, duration))

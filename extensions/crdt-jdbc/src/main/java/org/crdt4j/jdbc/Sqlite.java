@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.crdt4j.platform.RetryingLock;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Append;
 import org.crdt4j.spaces.store.Store.Change;
 import org.crdt4j.spaces.store.Store.Head;
@@ -45,7 +46,7 @@ final class Sqlite implements Dialect {
         if (file != null) {
             SqliteVersion.check(session);
         }
-        locks = file == null ? null : new LeaseLocks(Path.of(name + "-leases"));
+        locks = file == null ? null : new LeaseLocks(name);
     }
 
     @Override
@@ -163,6 +164,11 @@ final class Sqlite implements Dialect {
     @Override
     public String expired() {
         return "expires < " + NOW;
+    }
+
+    /** See {@link Store#reserve}. */
+    Store.Subscription reserve(boolean isDevice) {
+        return locks == null ? () -> {} : locks.reserve(isDevice);
     }
 
     @Override

@@ -14,6 +14,8 @@ import org.crdt4j.spaces.threads.Retry;
  * Finds what other programs have written to the store of the device, since they may end before they have sent it. A loaded space reports what
  * it reads, and the feed of the store names the other spaces. The connection's queue owns the state and calls {@link #check}. The other
  * methods are thread-safe.
+ *
+ * <p>A file refuses a second program. But it may have what two programs of an earlier release have left, and other stores refuse none.
  */
 final class OtherPrograms {
 

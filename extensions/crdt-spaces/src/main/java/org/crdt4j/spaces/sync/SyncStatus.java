@@ -24,7 +24,7 @@ public record SyncStatus(State state, boolean hasUnsent, long doneBytes, long to
         /** The client is asking for changes of others, or receiving them. */
         RECEIVING,
 
-        /** The server has stored all changes made here, also by another program on the same file, and the device has those of the server. */
+        /** The server has stored all changes made here, and the device has those of the server. */
         STORED,
 
         /** The server does not take the changes made here. They stay in the space, and the client tries again, until {@link SpaceSync#reset}. */
