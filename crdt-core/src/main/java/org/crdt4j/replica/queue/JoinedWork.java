@@ -31,15 +31,19 @@ public final class JoinedWork {
         replays = new Replays(empty, empty, log.types, List.of());
     }
 
-    /** Returns whether all objects of some work have built-in state-based types. Only their edits can be issued on another part. */
+    /**
+     * Returns whether all objects of some work have built-in state-based types, and whether it resets no counter. Only the edits of these types
+     * can be issued on another part. A reset would cancel the amounts of the earlier parts, which its user has not seen.
+     */
     public static boolean canJoin(QueueLog log, List<byte[]> messages) {
         return pushesIn(log, messages)
                 .flatMap(push -> QueueLog.partsOf(push).stream())
-                .map(part -> part.row().type())
-                .distinct()
-                .allMatch(name -> {
-                    CrdtType<?, ?, ?> type = log.types.get(name);
-                    return type != null && log.types.isBuiltin(type) && !(type.bottom() instanceof OperationLog<?, ?>);
+                .allMatch(part -> {
+                    CrdtType<?, ?, ?> type = log.types.get(part.row().type());
+                    return type != null
+                            && log.types.isBuiltin(type)
+                            && !(type.bottom() instanceof OperationLog<?, ?>)
+                            && !log.resetsACounter(part.row());
                 });
     }
 

@@ -22,6 +22,7 @@ import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.counter.CountStore;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -32,6 +33,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.RowFilter;
 import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.types.NestedStores;
 import org.crdt4j.replica.unreadable.KnownTypes;
 import org.crdt4j.replica.upload.EmptyEvents;
 import org.crdt4j.replica.upload.EventWatch;
@@ -128,6 +130,21 @@ public final class QueueLog {
             return namesAll ? Optional.of(EventWatch.originsIn(type.format(), row.content(), codec)) : Optional.empty();
         } catch (IncompatibleTypeException ofAnotherVersion) {
             return Optional.empty();
+        }
+    }
+
+    /** Returns whether the delta in a row has the reset of a counter, at any depth. It may have one if it cannot be read here. */
+    boolean resetsACounter(Message.Row row) {
+        boolean[] isFound = {false};
+        try {
+            if (codec.decode(types.find(row.type()).format(), row.content()) instanceof Causal<?> delta) {
+                NestedStores.forEachLeaf(
+                        delta.store(),
+                        leaf -> isFound[0] |= leaf instanceof CountStore counts && counts.hasUnnamedNeeds());
+            }
+            return isFound[0];
+        } catch (IncompatibleTypeException ofAnotherVersion) {
+            return true;
         }
     }
 

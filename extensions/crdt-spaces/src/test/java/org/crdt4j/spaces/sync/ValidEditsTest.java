@@ -283,6 +283,17 @@ final class ValidEditsTest {
     }
 
     @Test
+    void aRefusedResetTakesNoAmountFromEarlierWork() {
+        beginWith(space -> withAPrice(tx -> tx.counterMap("stock").increment("nails", 4)));
+        withAPrice(tx -> tx.counterMap("stock").increment("nails", 1));
+        withAPrice(tx -> tx.counterMap("stock").remove("nails"));
+        send();
+
+        assertEquals(
+                4, space().sync().setAside().get(0).read().counterMap("stock").get("nails"));
+    }
+
+    @Test
     void aDeletedDocumentDoesNotReturnInPart() {
         beginWith(space -> space.document("plan").update(it -> {
             it.at("name").assign("week");
