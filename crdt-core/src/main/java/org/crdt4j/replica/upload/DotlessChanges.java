@@ -62,6 +62,8 @@ public final class DotlessChanges {
                 .forEach(push -> push.parts().forEach(part -> takePart(push.origin(), part)));
         if (message instanceof Message.Rows state) {
             state.rows().forEach(row -> takeState(row, row.clock()));
+        } else if (message instanceof Message.RangeRows range) {
+            range.rows().forEach(row -> takeState(row, row.clock()));
         } else if (message instanceof Message.Piece piece && isDotless(piece.row())) {
             if (piece.index() == 0) {
                 pieces.clear();
