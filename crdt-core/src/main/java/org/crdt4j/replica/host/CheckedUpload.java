@@ -41,6 +41,7 @@ public final class CheckedUpload {
     /* the pushes that are new at the version of the last check */
     private List<Message.AnyPush> pushes = List.of();
     private VersionVector checkedAt = VersionVector.empty();
+    private boolean repeatsChanges;
 
     private CheckedUpload(
             ReplicaHost host,
@@ -67,7 +68,11 @@ public final class CheckedUpload {
 
     private List<Message.AnyPush> check(Supplier<List<Message.AnyPush>> upload) {
         try {
-            pushes = new UploadCheck(state, parts.unreadable(), mayWrite, deltas).accepted(upload.get());
+            List<Message.AnyPush> offered = upload.get();
+            pushes = new UploadCheck(state, parts.unreadable(), mayWrite, deltas).accepted(offered);
+            repeatsChanges |= offered.stream()
+                    .anyMatch(push -> !InitialContent.isInitial(push.origin())
+                            && state.version().covers(push.origin(), push.last()));
             checkedAt = state.version();
             return pushes;
         } catch (CrdtException refusal) {
@@ -90,6 +95,11 @@ public final class CheckedUpload {
         List<Message.AnyPush> own =
                 pushes.stream().filter(push -> push.origin().equals(origin)).toList();
         return new CheckedUpload(host, () -> own, writers, deltas);
+    }
+
+    /** Returns whether the replica had some of its events already at the last check, apart from those of initial content. */
+    public boolean repeatsChanges() {
+        return repeatsChanges;
     }
 
     /** Returns whether a {@linkplain #partOf part} of this upload is all of it. */

@@ -57,6 +57,18 @@ final class InitialUploads {
     }
 
     /**
+     * Declines a state with new initial content if the space has other events of that state. The content lacks what those events have replaced,
+     * and their device may have withdrawn them since it made the upload. Other devices would then have more under the same event.
+     */
+    void checkState(CheckedUpload upload) {
+        if (!offered.isEmpty()
+                && upload.repeatsChanges()
+                && !ReplicaHost.of(loaded.replica()).initial().contentIn(upload).isEmpty()) {
+            throw new Exchange.Decline(Frame.Why.LATER);
+        }
+    }
+
+    /**
      * Claims the objects whose initial content is in an upload. If other content has the claim of an object, this stores that content and
      * declines the upload. A claim is final, so it is made only for an upload that can be applied and that the rule has accepted.
      *

@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.logging.Level;
@@ -101,6 +102,22 @@ final class OutcomesSimulationTest {
         assertEquals(
                 Optional.empty(),
                 tell(new Draw(415_087_236, false), step -> true).map(Failure::cause));
+    }
+
+    /** In these steps, a refused state with overwritten initial content reaches the server again after its changes were withdrawn. */
+    @Test
+    void aRepeatedStateStoresNoEmptiedInitialContent() {
+        assertEquals(
+                Optional.empty(),
+                tell(770_000_101, Set.of(10, 14, 15, 18, 29)::contains).map(Failure::cause));
+    }
+
+    /** In these steps, a rule refuses a state with a counter from before the sign-in, to which another user has added. */
+    @Test
+    void refusedWorkFromBeforeASignInLacksTheAmountsOfOthers() {
+        assertEquals(
+                Optional.empty(),
+                tell(770_000_114, Set.of(1, 2, 8, 10, 12)::contains).map(Failure::cause));
     }
 
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
