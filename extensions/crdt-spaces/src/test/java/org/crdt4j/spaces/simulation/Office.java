@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -42,6 +43,8 @@ final class Office implements World.Application {
 
     /* Kryo sets the highest bit in the last character of a string. Without that character, signatures would match by chance. */
     private static final Pattern FORBIDDEN_WORD = Pattern.compile("<(\\d+)![>\\xBE]");
+
+    private static final Pattern OVERRULED = Pattern.compile("overruled=\\[[^]]*]");
 
     /** Whether servers that start now take large values and know all classes. */
     boolean isUpdated;
@@ -176,8 +179,22 @@ final class Office implements World.Application {
                         || (disputed.contains(edit)
                                 && !Author.seen(edit.place, upload.before()).contains(edit)))
                 .findFirst()
+                .or(() -> forbiddenAmongOverruled(user, upload))
                 .map(this::refuse)
                 .orElse(Verdict.accept());
+    }
+
+    /* A write that loses at once is not in the result of the merge. The rule finds it where a listener would. */
+    private Optional<Edit> forbiddenAmongOverruled(String user, Upload upload) {
+        List<Integer> overruled = upload.changes().stream()
+                .flatMap(change ->
+                        OVERRULED.matcher(String.valueOf(change.change())).results())
+                .flatMap(values -> Edit.numbersIn(values.group()).stream())
+                .toList();
+        return ledger.of(user)
+                .flatMap(change -> change.edits.stream())
+                .filter(edit -> edit.sort == Edit.Sort.FORBIDDEN && overruled.contains(edit.number))
+                .findFirst();
     }
 
     private Verdict refuse(Edit edit) {
