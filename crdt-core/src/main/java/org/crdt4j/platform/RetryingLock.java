@@ -21,6 +21,8 @@ public class RetryingLock extends ReentrantLock {
     /* For this time, a virtual thread leaves a fair lock to the platform threads that wait for it. */
     private static final long FAIR_NANOS = 50_000_000;
 
+    private static final long RECHECK_MILLIS = 250;
+
     /* null until a virtual thread has to wait */
     private transient volatile @Nullable VirtualWaiters waiters;
 
@@ -89,6 +91,24 @@ public class RetryingLock extends ReentrantLock {
     @Override
     public Condition newCondition() {
         return Pinning.isPossible() ? new RetryingCondition(super.newCondition()) : super.newCondition();
+    }
+
+    /**
+     * Like {@link Condition#awaitUninterruptibly}, but it also returns after a moment without a signal, so that the caller checks again. The
+     * thread that has to signal may run out of heap first.
+     */
+    @SuppressWarnings("WaitNotInLoop") // the callers have the loops
+    public static void awaitBriefly(Condition condition) {
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            boolean unused = condition.await(RECHECK_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interruption) {
+            isInterrupted = true;
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** The usual condition would put a virtual thread into the queue of the lock. Here, each signal wakes all virtual threads. */

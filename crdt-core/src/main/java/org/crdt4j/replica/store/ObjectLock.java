@@ -72,13 +72,23 @@ public abstract class ObjectLock {
 
     /** Releases the lock. */
     final void leave() {
-        if ((STATE.getAndSet(this, FREE) & AWAITED) != 0) {
-            WAITING.lock();
-            try {
-                LEFT.signalAll();
-            } finally {
-                WAITING.unlock();
-            }
+        if (release()) {
+            wakeWaiters();
+        }
+    }
+
+    /** Releases the lock without allocating, and returns whether {@link #wakeWaiters} has to follow. */
+    final boolean release() {
+        return (STATE.getAndSet(this, FREE) & AWAITED) != 0;
+    }
+
+    /** Wakes the threads that wait for any object. If this runs out of heap, they go on a moment later. */
+    static void wakeWaiters() {
+        WAITING.lock();
+        try {
+            LEFT.signalAll();
+        } finally {
+            WAITING.unlock();
         }
     }
 
@@ -88,7 +98,7 @@ public abstract class ObjectLock {
         try {
             int now = state;
             while (now != FREE && STATE.compareAndSet(this, now, now | AWAITED)) {
-                LEFT.awaitUninterruptibly();
+                RetryingLock.awaitBriefly(LEFT);
                 now = state;
             }
         } finally {
