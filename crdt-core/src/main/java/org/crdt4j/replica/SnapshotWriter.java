@@ -42,6 +42,9 @@ public interface SnapshotWriter extends AutoCloseable {
      * Returns when the complete snapshot is durable, even if the process ends immediately. The replica calls this before it uses another identity; otherwise
      * a storage may finish later, as long as it keeps the last snapshot and all records until then. Other threads may append in the meantime. Does nothing by
      * default.
+     *
+     * @throws org.crdt4j.error.LimitExceededException if the storage has discarded the snapshot, as for lack of a file handle, and has kept
+     *     the last one and all records
      */
     default void settle() {}
 

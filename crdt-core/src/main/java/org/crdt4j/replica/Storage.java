@@ -116,13 +116,20 @@ public interface Storage extends AutoCloseable {
 
     /**
      * Starts a snapshot that is written in parts, between which records are appended, so that a large replica need not pause. The default
-     * collects the parts and passes them to {@link #replaceBy}.
+     * collects the parts and passes them to {@link #replaceBy}. If this method throws, the replica goes on, and tries again later.
      *
      * @return the writer of the parts; there is at most one at a time
      */
     default SnapshotWriter beginSnapshot() {
         return new CollectedSnapshot(this);
     }
+
+    /**
+     * Internal: tells the storage that its replica has stopped. From then on, neither {@link #force} nor {@link #close} waits for another
+     * thread, whose work may never end. Any thread may call this at any time, and it must neither allocate nor wait.
+     */
+    @InternalApi
+    default void abandon() {}
 
     @Override
     void close();

@@ -101,7 +101,9 @@ public final class SnapshotDriver {
             });
             journal.force(); // lets the storage write the portion while no other thread waits for this one
         }
-        journal.settle();
+        journal.settle(refusal -> {
+            throw refusal;
+        });
     }
 
     /* Writes a portion, and returns whether the snapshot needs more. */

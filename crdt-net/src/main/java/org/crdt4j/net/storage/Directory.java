@@ -133,18 +133,28 @@ final class Directory {
     }
 
     /** Deletes the generations before one. They are never read, so a file that another program holds, such as a virus scanner, is left for the next call. */
-    void deleteBefore(long generation) throws IOException {
-        for (Path file : filesOf(number -> number < generation)) {
-            try {
-                Files.deleteIfExists(file);
-            } catch (IOException held) {
-                LOGGER.log(
-                        Level.WARNING,
-                        "the obsolete file {0} cannot be deleted ({1}); the storage tries again after its next snapshot",
-                        file,
-                        Failures.reason(held));
-            }
+    void deleteBefore(long generation) {
+        try {
+            filesOf(number -> number < generation).forEach(Directory::deleteObsolete);
+        } catch (IOException withoutHandle) {
+            logObsolete("files in " + path, withoutHandle);
         }
+    }
+
+    private static void deleteObsolete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException held) {
+            logObsolete("file " + file, held);
+        }
+    }
+
+    private static void logObsolete(String what, IOException failure) {
+        LOGGER.log(
+                Level.WARNING,
+                "the obsolete {0} cannot be deleted ({1}); the storage tries again after its next snapshot",
+                what,
+                Failures.reason(failure));
     }
 
     /** Deletes an unfinished snapshot, and the journal that was prepared for it. */

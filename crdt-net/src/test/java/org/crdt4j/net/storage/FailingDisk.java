@@ -90,8 +90,10 @@ final class FailingDisk implements Disk {
     }
 
     @Override
-    public void forceDirectory(Path directory) throws IOException {
-        step();
-        Disk.super.forceDirectory(directory);
+    public OpenDirectory openDirectory(Path directory) {
+        return () -> {
+            step();
+            Disk.SYSTEM.forceDirectory(directory);
+        };
     }
 }

@@ -91,7 +91,7 @@ final class HoldingDisk implements Disk {
         return info != null
                 && (info.getLockOwnerId() == holder.getId()
                         || Arrays.stream(info.getStackTrace())
-                                .anyMatch(frame -> frame.getMethodName().equals("awaitUninterruptibly")));
+                                .anyMatch(frame -> frame.getMethodName().equals("awaitBriefly")));
     }
 
     private void pass() {
@@ -116,8 +116,8 @@ final class HoldingDisk implements Disk {
     }
 
     @Override
-    public void forceDirectory(Path directory) {
-        pass();
+    public OpenDirectory openDirectory(Path directory) {
+        return this::pass;
     }
 
     private final class HoldingFile implements OpenFile {

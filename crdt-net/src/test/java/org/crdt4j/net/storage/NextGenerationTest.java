@@ -12,6 +12,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NextGenerationTest {
 
+    private static final NextGeneration.CommitListener UNEXPECTED = new NextGeneration.CommitListener() {
+        @Override
+        public void committed(long number, JournalFile journal) {
+            fail("committed");
+        }
+
+        @Override
+        public void discarded(String reason) {
+            fail(reason);
+        }
+    };
+
     /** The disk thread may get to the commit first. A writer that waits for it must not take its failure for a success. */
     @Test
     void commitThatHasFailed_failsTheWriterThatAwaitsIt(@TempDir Path path) throws IOException {
@@ -21,9 +33,9 @@ class NextGenerationTest {
             NextGeneration next = new NextGeneration(disk, directory, snapshot, 1);
             disk.failAfter(0);
 
-            IOException first = assertThrows(IOException.class, () -> next.commit(journal -> fail("committed")));
+            IOException first = assertThrows(IOException.class, () -> next.commit(UNEXPECTED));
 
-            assertSame(first, assertThrows(IOException.class, () -> next.awaitCommit(journal -> fail("committed"))));
+            assertSame(first, assertThrows(IOException.class, () -> next.awaitCommit(UNEXPECTED)));
         }
     }
 }

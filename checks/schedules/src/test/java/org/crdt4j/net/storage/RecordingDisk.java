@@ -29,7 +29,9 @@ public final class RecordingDisk implements AutoCloseable {
             }
 
             @Override
-            public void forceDirectory(Path unused) {}
+            public OpenDirectory openDirectory(Path unused) {
+                return () -> {};
+            }
         });
     }
 
