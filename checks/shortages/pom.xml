@@ -11,7 +11,7 @@
 
   <artifactId>crdt4j-shortages</artifactId>
   <name>crdt4j without heap</name>
-  <description>Takes the heap away from processes that run each module, and checks that they work again or report a failure. Not published.</description>
+  <description>Takes the heap and the threads away from processes that run each module, and checks that they work again or report a failure. Not published.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -34,6 +34,13 @@ final class Run {
     private static final Duration PATIENCE_WITH_THE_MACHINE = Duration.ofMinutes(10);
     private static final long POLL_MILLIS = 250;
 
+    /* Only optimized code loses its finally blocks when the heap runs out. A run is short, so the library is compiled after few calls. */
+    private static final String[] OPTIMIZING_COMPILER = {
+        "-XX:TieredStopAtLevel=4",
+        "-XX:CompileCommand=quiet",
+        "-XX:CompileCommand=CompileThresholdScaling,org.crdt4j.*::*,0.02"
+    };
+
     private final Subject subject;
     private final long seed;
     private final Settings settings;
@@ -78,7 +85,8 @@ final class Run {
         writers().forEach(writer -> ask(writer, "write"));
         for (int done = 0; done < settings.shortages(); done++) {
             awaitWritesOfThePeer(random.nextInt(30));
-            Shortage shortage = Shortage.values()[random.nextInt(Shortage.values().length)];
+            Shortage shortage =
+                    settings.kinds().get(random.nextInt(settings.kinds().size()));
             boolean disconnects = random.nextInt(6) == 0;
             if (disconnects) {
                 scene.disconnect(this);
@@ -240,6 +248,8 @@ final class Run {
         Jvm jvm = Jvm.of(ChildMain.class)
                 .options("-Xms" + heap, "-Xmx" + heap, collector)
                 .options("-XX:ParallelGCThreads=1", "-XX:-ClassUnloading") // a shortage has dozens of full collections
+                .options("-Xss" + ThreadLimit.STACK_MEGABYTES + "m")
+                .options(OPTIMIZING_COMPILER)
                 .preferring(settings.jars());
         children.add(new Child("child" + children.size(), scene.child(), jvm, folder));
         note("started " + child().name + " with " + collector);

@@ -15,7 +15,14 @@ import java.util.stream.Stream;
  * @param jars the jars that the children prefer to today's classes
  */
 record Settings(
-        List<Subject> subjects, int runs, long seed, int shortages, int parallel, Duration patience, List<Path> jars) {
+        List<Subject> subjects,
+        int runs,
+        long seed,
+        int shortages,
+        List<Shortage> kinds,
+        int parallel,
+        Duration patience,
+        List<Path> jars) {
 
     static Settings fromProperties() throws IOException {
         List<String> names = List.of(text("modules").split(","));
@@ -29,7 +36,12 @@ record Settings(
                 subjects,
                 (int) number("runs", 5),
                 number("seed", new Random().nextInt(1_000_000_000)),
-                (int) number("shortages", 4),
+                (int) number("shortages", 5),
+                text("kinds").isEmpty()
+                        ? List.of(Shortage.values())
+                        : Stream.of(text("kinds").split(","))
+                                .map(Shortage::valueOf)
+                                .toList(),
                 (int) number("parallel", 4),
                 Duration.ofSeconds(number("patience", 180)),
                 text("jars").isEmpty() ? List.of() : jarsIn(Path.of(text("jars"))));

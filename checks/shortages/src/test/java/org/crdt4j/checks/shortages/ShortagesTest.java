@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /**
- * After a passing lack of heap, each module works fully again, or says that it does not. The logs of each run are in {@code target/runs}. These
+ * After a passing lack of heap or threads, each module works fully again, or says that it does not. The logs of each run are in {@code target/runs}. These
  * system properties begin with {@code crdt4j.}:
  *
  * <ul>
@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
  *   <li>{@code modules}: some of the names that the table prints, with commas
  *   <li>{@code seed}: the seed of each module's first run. It chooses the collector, and the kinds and times of the shortages. What they hit
  *       also depends on the scheduler, so a failure may need several runs to come again
- *   <li>{@code shortages}: the shortages in a run, by default 4. With 0, every run has to count as repaired
+ *   <li>{@code shortages}: the shortages in a run, by default 5. With 0, every run has to count as repaired
+ *   <li>{@code kinds}: some of the names of {@link Shortage}, with commas
  *   <li>{@code parallel}: how many runs go on at once, by default 4
  *   <li>{@code patience}: the seconds after which a check fails, by default 180
  *   <li>{@code jars}: a folder with the jars of a release, on which the children then run

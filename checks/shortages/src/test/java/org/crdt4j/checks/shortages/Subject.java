@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** The modules whose heap is taken away. */
+/** The modules whose heap and threads are taken away. */
 enum Subject {
     NODE(folder -> new NodeScene(folder, false)),
     STORED_NODE(folder -> new NodeScene(folder, true)),
