@@ -121,7 +121,7 @@ final class ReplacedValuesTest {
             objects.set("plain").remove("rude");
         };
         if (isOneTransaction) {
-            space.update(edits::accept);
+            space.update(edits);
         } else {
             edits.accept(space);
         }
