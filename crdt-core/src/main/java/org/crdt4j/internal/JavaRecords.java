@@ -13,8 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.crdt4j.internal.RecordPart.Nullness;
 import org.jspecify.annotations.Nullable;
 
@@ -34,27 +32,39 @@ final class JavaRecords {
             }
         }
         Object[] components = (Object[]) ask(type, "getRecordComponents");
-        Set<String> withDefaults = namesWithDefaults(type);
         List<RecordPart> parts = new ArrayList<>();
         if (components != null) {
             for (Object component : components) {
-                parts.add(declared((AnnotatedElement) component, fields, withDefaults));
+                parts.add(declared((AnnotatedElement) component, fields));
             }
         } else {
             Shrinking.checkRules(type);
             for (String name : namesOfRewritten(type, fields)) {
-                parts.add(rewritten(type, Objects.requireNonNull(fields.get(name)), withDefaults.contains(name)));
+                parts.add(rewritten(type, Objects.requireNonNull(fields.get(name))));
             }
+        }
+        for (KotlinMetadata.Parameter property :
+                KotlinMetadata.of(type).map(KotlinMetadata::parameters).orElse(List.of())) {
+            parts.replaceAll(part -> part.name().equals(property.name()) ? ofKotlin(part, property) : part);
         }
         return new RecordType(type, parts, DataClasses.constructorWithDefaults(type, parts));
     }
 
-    /* Finds the defaults of a Kotlin class with JvmRecord. A record stores null as an absent field, so a nullable property has none. */
-    private static Set<String> namesWithDefaults(Class<?> type) {
-        return KotlinMetadata.of(type).map(KotlinMetadata::parameters).orElse(List.of()).stream()
-                .filter(parameter -> parameter.hasDefault() && parameter.nullness() == Nullness.NOT_NULL)
-                .map(KotlinMetadata.Parameter::name)
-                .collect(Collectors.toSet());
+    /* Adds the default and the lack of a sign, which only the metadata of a class with JvmRecord has. A record stores null as an absent field,
+     * so a nullable property gets no default. */
+    private static RecordPart ofKotlin(RecordPart part, KotlinMetadata.Parameter property) {
+        InlineClasses inline = part.type().isPrimitive()
+                ? InlineClasses.in(part.genericType(), property.valueClassIn(part.owner()))
+                : null;
+        InlineClasses unsigned = inline != null && UnsignedBits.isType(inline.stored()) ? inline : null;
+        return new RecordPart(
+                part.name(),
+                part.source(),
+                unsigned == null ? part.genericType() : unsigned.stored(),
+                part.annotated(),
+                part.nullness(),
+                property.hasDefault() && property.nullness() == Nullness.NOT_NULL,
+                unsigned);
     }
 
     /* Calls a method of the platform's reflection on records, which Android lacks before API 33; there the result is null. */
@@ -68,8 +78,7 @@ final class JavaRecords {
         }
     }
 
-    private static RecordPart declared(
-            AnnotatedElement component, Map<String, Field> fields, Set<String> withDefaults) {
+    private static RecordPart declared(AnnotatedElement component, Map<String, Field> fields) {
         String name = (String) Objects.requireNonNull(ask(component, "getName"));
         if (!(ask(component, "getAccessor") instanceof Method accessor)) {
             Class<?> type = (Class<?>) Objects.requireNonNull(ask(component, "getDeclaringRecord"));
@@ -82,11 +91,11 @@ final class JavaRecords {
                 (Type) Objects.requireNonNull(ask(component, "getGenericType")),
                 field == null ? List.of(component) : List.of(component, field),
                 Nullness.UNSPECIFIED,
-                withDefaults.contains(name),
+                false,
                 null);
     }
 
-    private static RecordPart rewritten(Class<?> type, Field field, boolean hasDefault) {
+    private static RecordPart rewritten(Class<?> type, Field field) {
         try {
             Method accessor = type.getDeclaredMethod(field.getName());
             if (accessor.getReturnType() != field.getType()) {
@@ -98,7 +107,7 @@ final class JavaRecords {
                     Shrinking.typeOf(field),
                     List.of(field),
                     Nullness.UNSPECIFIED,
-                    hasDefault,
+                    false,
                     null);
         } catch (NoSuchMethodException removed) {
             throw Shrinking.refusal(type, "the accessor of " + field.getName() + " is missing");

@@ -38,6 +38,7 @@ public final class RecordType {
     private final @Nullable Constructor<?> withDefaults;
     private final @Nullable Field instance;
     private final boolean isDataClass;
+    private final boolean convertsArguments;
 
     /**
      * Creates a description, and makes the members accessible.
@@ -55,6 +56,7 @@ public final class RecordType {
         this.withDefaults = withDefaults;
         this.instance = instance;
         isDataClass = !isRecord(type);
+        convertsArguments = isDataClass || parts.stream().anyMatch(part -> part.inline() != null);
         try {
             constructor = type.getDeclaredConstructor(
                     parts.stream().map(RecordPart::parameterType).toArray(Class<?>[]::new));
@@ -161,7 +163,7 @@ public final class RecordType {
      * @throws IllegalArgumentException if the values have other classes than the components
      */
     public Object construct(@Nullable Object[] values) throws InvocationTargetException {
-        if (!isDataClass) {
+        if (!convertsArguments) {
             return call(constructor, values);
         }
         BitSet none = new BitSet(0);

@@ -58,7 +58,8 @@ final class SampleNames {
                         Reason.WRONG_TOPIC,
                         "the topics of '" + layout.name()
                                 + "' were written with another together(...), so their objects would read as empty: '"
-                                + name + "' is stored in shard " + shard + ", and this function does not put it there."
+                                + name + "' is stored in shard " + shard
+                                + ", and this function throws for that name or puts it elsewhere."
                                 + " Go back to the earlier function. To change it, copy the objects to new topics with copyTo");
             }
         });

@@ -50,6 +50,14 @@ class JavaFormsTest {
         data class WithDefaults(val id: Int, val priority: Int = 3, val note: String? = "new")
     }
 
+    object Ports {
+        @JvmRecord
+        data class Narrow(val port: UShort, @MergeAs(Kind.COUNTER) val bytes: UInt)
+
+        @JvmRecord
+        data class Wide(val port: UInt, @MergeAs(Kind.COUNTER) val bytes: UInt)
+    }
+
     object Never
 
     @Test
@@ -71,6 +79,23 @@ class JavaFormsTest {
         task.write(Noted.WithoutDefaults(7, 0, null))
 
         assertEquals(Noted.WithDefaults(7, 0, null), task.read<Noted.WithDefaults>())
+    }
+
+    @Test
+    fun aWiderUnsignedNumberOfAJvmRecordKeepsItsValue() {
+        val old = replica(1, Codec.builder().register<Ports.Narrow>(100).build())
+        val new = replica(2, Codec.builder().register<Ports.Wide>(100).build())
+        val narrow = Ports.Narrow(60_000u, 3_000_000_000u)
+        val wide = Ports.Wide(60_000u, 3_000_000_000u)
+        old.document("link").write(narrow)
+        old.register<Ports.Narrow>("last link").assign(narrow)
+        new.document("other link").write(wide)
+
+        exchange(old, new)
+
+        assertEquals(wide, new.document("link").read<Ports.Wide>())
+        assertEquals(wide, new.register<Ports.Wide>("last link").value().get())
+        assertEquals(narrow, old.document("other link").read<Ports.Narrow>())
     }
 
     @Test
