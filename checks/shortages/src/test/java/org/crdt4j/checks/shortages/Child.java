@@ -31,10 +31,14 @@ final class Child extends Side {
         log = folder.resolve(name + ".log");
         String[] all = Stream.concat(Stream.of(name), arguments.stream()).toArray(String[]::new);
         try {
-            process = jvm.options("-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr")
+            ProcessBuilder builder = jvm.options(
+                            "-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr")
                     .process(all)
-                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
+                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+            // Otherwise glibc reserves 64 MB for a new thread, and uses up the address space that ThreadLimit leaves
+            // free.
+            builder.environment().put("MALLOC_ARENA_MAX", "1");
+            process = builder.start();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

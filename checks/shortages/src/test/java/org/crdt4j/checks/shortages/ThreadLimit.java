@@ -11,14 +11,16 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Keeps this process from starting threads for a time. It needs Linux and its {@code prlimit}. The limit on processes does not bind root, so this
- * limits the address space instead: the stacks of a child are so large that none fits, while the JVM still gets its other memory.
+ * limits the address space instead: the stacks of a child are so large that no further one fits, while the JVM still gets its other memory.
  */
 final class ThreadLimit {
 
     /** The size of the stacks that a child must have. Only the pages that a thread touches take memory. */
     static final int STACK_MEGABYTES = 512;
 
-    private static final long SPARE_BYTES = (STACK_MEGABYTES * 3L / 4) << 20;
+    /* Threads may start while the limit is being set, and the JVM ends if it is above its limit. So the limit has room for 64 further stacks,
+     * which the greedy request takes. Three quarters of a stack then remain for other memory. */
+    private static final long SPARE_BYTES = (STACK_MEGABYTES * 64L + STACK_MEGABYTES * 3L / 4) << 20;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private ThreadLimit() {}
