@@ -28,8 +28,11 @@ final class OwnCounts {
 
     /** Returns the total of this replica. */
     private long own(int column) {
-        int row = ownRow();
-        return row < 0 ? 0 : counts.value(row, column);
+        return totalAt(ownRow(), column);
+    }
+
+    private long totalAt(int row, int column) {
+        return row < 0 ? counts.get(replica.id(), replica.incarnation(), column) : counts.value(row, column);
     }
 
     private int ownRow() {
@@ -47,7 +50,7 @@ final class OwnCounts {
      */
     long add(int column, long amount) {
         int row = ownRow();
-        long raised = Math.addExact(row < 0 ? 0 : counts.value(row, column), amount);
+        long raised = Math.addExact(totalAt(row, column), amount);
         if (row >= 0) {
             counts.set(row, column, raised);
         } else if (raised > 0) {

@@ -5,21 +5,27 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** {@link Maxima} that grow in place. A {@link #snapshot} takes O(1), and the next change after it copies once. Not thread-safe. */
+/** {@link Maxima} that grow in place. A {@link #snapshot} and the next change after it together copy the table once or twice. Not thread-safe. */
 public final class LiveMaxima {
 
     /* Key columns are replaced, never modified, so that tables can share them. snapshot is the table that currently shares the values, or
      * null. If the keys are equal, a join takes three passes without branches: compare the keys, check whether any count of the other table
-     * is higher, take the maxima. Compilers vectorise each of these loops. */
+     * is higher, take the maxima. Compilers vectorise each of these loops.
+     *
+     * Inserting a key copies the columns. So a large table collects new keys in `added`, and merges them when they are an eighth of its
+     * rows. A snapshot merges them into columns of its own, since several threads may take one at the same time. */
 
     private static final int BLOCK = 256;
     private static final int FEW = 8;
+    private static final int MAX_COPIED = Thresholds.of(64);
+    private static final int ROWS_PER_ADDED = 8;
 
     private final int width;
     private long[] highs;
     private int @Nullable [] lows;
     private long[] values;
     private @Nullable Maxima snapshot;
+    private @Nullable NewRows added;
 
     /** Creates a copy of a table. */
     public LiveMaxima(Maxima table) {
@@ -34,18 +40,38 @@ public final class LiveMaxima {
     public Maxima snapshot() {
         Maxima present = snapshot;
         if (present == null) {
-            present = new Maxima(highs, lows, values, width);
+            present = content();
             snapshot = present;
         }
         return present;
     }
 
-    /** Returns the number of rows. */
-    public int size() {
-        return highs.length;
+    /* The result may share the values, so it is valid only until the next change. */
+    private Maxima content() {
+        Maxima columns = new Maxima(highs, lows, values, width);
+        if (added == null) {
+            return columns;
+        }
+        LiveMaxima all = new LiveMaxima(columns);
+        all.merge(added.table());
+        return all.snapshot();
     }
 
-    /** Returns the position of a key, or {@code -(insertion point + 1)}; valid until another key is added. */
+    /** Returns the number of rows. */
+    public int size() {
+        return highs.length + (added == null ? 0 : added.size());
+    }
+
+    /** Returns a count of a key, 0 if it is absent. */
+    public long get(long high, int low, int column) {
+        int index = indexOf(high, low);
+        if (index >= 0) {
+            return value(index, column);
+        }
+        return added == null ? 0 : added.get(high, low, column);
+    }
+
+    /** Returns the position of a key, valid until another key is added. It is negative if the key is absent or was added recently. */
     public int indexOf(long high, int low) {
         return Maxima.indexOf(highs, lows, high, low);
     }
@@ -65,6 +91,9 @@ public final class LiveMaxima {
         if (snapshot != null) {
             own();
         }
+        if (added != null) {
+            added.addToSum(column, value - value(index, column));
+        }
         values[index * width + column] = value;
     }
 
@@ -75,17 +104,21 @@ public final class LiveMaxima {
 
     /** Returns the sum of a column, or -1 if it might not fit into a {@code long}. */
     public long smallSum(int column) {
-        return Maxima.smallSum(values, width, column);
+        return added == null ? Maxima.smallSum(values, width, column) : added.smallSum(column);
     }
 
     /** Returns the sum of a column. */
     public BigInteger sum(int column) {
-        return new Maxima(highs, lows, values, width).sum(column);
+        long sum = smallSum(column);
+        return sum >= 0 ? BigInteger.valueOf(sum) : content().sum(column);
     }
 
     /** Raises one count of a key to at least a positive value, and returns whether it was lower. */
     public boolean raise(long high, int low, int column, long value) {
         int index = indexOf(high, low);
+        if (index < 0 && highs.length > MAX_COPIED) {
+            return raiseAdded(high, low, column, value);
+        }
         if (index < 0) {
             insert(-(index + 1), high, low);
             values[-(index + 1) * width + column] = value;
@@ -96,6 +129,29 @@ public final class LiveMaxima {
         }
         set(index, column, value);
         return true;
+    }
+
+    private boolean raiseAdded(long high, int low, int column, long value) {
+        NewRows rows = added == null ? new NewRows(values, width) : added;
+        if (rows.get(high, low, column) >= value) {
+            return false;
+        }
+        if (snapshot != null) {
+            own();
+        }
+        rows.set(high, low, column, value);
+        added = rows;
+        if (rows.size() > highs.length / ROWS_PER_ADDED) {
+            mergeAdded();
+        }
+        return true;
+    }
+
+    private void mergeAdded() {
+        if (added != null) {
+            merge(added.table());
+            added = null;
+        }
     }
 
     /* inserts a row of zeros, which the caller has to change */
@@ -124,6 +180,10 @@ public final class LiveMaxima {
 
     /** Takes the maximum of each count, and returns whether any was lower here. */
     public boolean join(Maxima other) {
+        if (highs.length > MAX_COPIED && (long) other.size() * Integer.SIZE < highs.length) {
+            return raiseEach(other);
+        }
+        mergeAdded();
         if (hasKeysOf(other)) {
             return raiseAll(other.values);
         }
@@ -137,6 +197,15 @@ public final class LiveMaxima {
         }
         int[] rows = rowsOf(other);
         return rows == null ? merge(other) : raiseRows(rows, other.values);
+    }
+
+    private boolean raiseEach(Maxima few) {
+        boolean grew = false;
+        for (int index = 0; index < few.values.length; index++) {
+            int row = index / width;
+            grew |= few.values[index] > 0 && raise(few.high(row), few.low(row), index % width, few.values[index]);
+        }
+        return grew;
     }
 
     private boolean hasKeysOf(Maxima other) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import org.crdt4j.internal.Thresholds;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ final class Inserter {
 
     /* the number of removed runs between two visible elements that are scanned one by one */
     private static final int NEAR = 64;
+
+    /* the number of siblings that are passed one by one before whole leaves are skipped */
+    private static final int FEW = Thresholds.of(8);
 
     private final Order order;
     private int steps;
@@ -153,7 +157,7 @@ final class Inserter {
 
     private @Nullable Place rightOf(@Nullable Place next, long parent, long name) {
         Place at = next;
-        while (at != null && order.under(at) == parent) {
+        for (int passed = 0; at != null && order.under(at) == parent; passed++) {
             long sibling = order.name(at);
             Place root = at;
             for (long leftOf = order.leftOf(root); leftOf != Authors.START; leftOf = order.leftOf(root)) {
@@ -163,8 +167,55 @@ final class Inserter {
             if (isNearer(name, sibling, parent)) {
                 return at;
             }
-            at = endOf(root);
+            Place far = passed == FEW ? farSibling(root, name, parent, parent, Authors.START) : null;
+            at = endOf(far == null ? root : far);
             steps++;
+        }
+        return at;
+    }
+
+    /**
+     * Returns a sibling in another leaf that a new element has to pass, or null. Siblings are sorted, so an exponential search among the first
+     * elements of the leaves finds one that is less than a leaf away from the last.
+     *
+     * @param from a sibling that it has to pass
+     * @param under the {@code under} of the siblings
+     * @param leftOf the parent if they are left children, otherwise the start
+     */
+    private @Nullable Place farSibling(Place from, long name, long parent, long under, long leftOf) {
+        Place far = null;
+        int leaf = from.leaf();
+        boolean isGrowing = true;
+        for (int stride = 1; stride > 0; stride = isGrowing ? 2 * stride : stride / 2) {
+            int next = leftOf == Authors.START ? leaf + stride : leaf - stride;
+            Place sibling = next < 0 || next >= order.leaves() ? null : ancestorOfFirst(next, under, leftOf);
+            if (sibling == null || isNearer(name, order.name(sibling), parent)) {
+                isGrowing = false;
+            } else {
+                far = sibling;
+                leaf = next;
+            }
+        }
+        return far;
+    }
+
+    /* Returns the first element of a leaf, or its ancestor, that has a given `under` and `leftOf`. Returns null if there is none, or if it
+     * is in the run of `under`. */
+    private @Nullable Place ancestorOfFirst(int leaf, long under, long leftOf) {
+        Place top = under == Authors.START ? null : order.get(under);
+        Place at = new Place(leaf, 0, 0);
+        for (; order.under(at) != under; steps++) {
+            if (order.under(at) == Authors.START || (top != null && !top.isBefore(at))) {
+                return null;
+            }
+            Place above = order.get(order.under(at));
+            at = new Place(above.leaf(), above.run(), 0);
+        }
+        for (; order.leftOf(at) != leftOf; steps++) {
+            if (order.leftOf(at) == Authors.START) {
+                return null;
+            }
+            at = order.get(order.leftOf(at));
         }
         return at;
     }
@@ -197,8 +248,10 @@ final class Inserter {
     private Place leftOf(Place parentPlace, long parent, long under, long name) {
         Place at = parentPlace;
         Place sibling = siblingBefore(at, under);
+        int passed = 0;
         while (sibling != null && order.leftOf(sibling) == parent && !isNearer(name, order.name(sibling), parent)) {
-            at = startOf(sibling, under);
+            Place far = passed++ == FEW ? farSibling(sibling, name, parent, under, parent) : null;
+            at = startOf(far == null ? sibling : far, under);
             steps++;
             sibling = siblingBefore(at, under);
         }

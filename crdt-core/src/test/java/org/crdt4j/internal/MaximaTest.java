@@ -56,11 +56,14 @@ class MaximaTest {
             live.checkInvariants();
             Maxima table = live.snapshot();
             assertEquals(model.size(), table.size());
+            assertEquals(model.size(), live.size());
             int index = 0;
             for (Map.Entry<Key, List<Long>> entry : model.entrySet()) {
                 Key key = entry.getKey();
                 assertEquals(key, new Key(table.high(index), table.low(index)));
-                assertTrue(live.isAt(index, key.high, key.low));
+                int position = live.indexOf(key.high, key.low);
+                assertEquals(position >= 0, live.isAt(position, key.high, key.low));
+                assertEquals(entry.getValue(), List.of(live.get(key.high, key.low, 0), live.get(key.high, key.low, 1)));
                 assertEquals(entry.getValue(), List.of(table.value(index, 0), table.value(index, 1)));
                 assertEquals(entry.getValue().get(1), table.get(key.high, key.low, 1));
                 index++;
