@@ -21,6 +21,9 @@ public final class Assembler {
     private int held;
     private long charged;
 
+    /** The bytes of a message above the limit, which are dropped until it ends; 0 otherwise. */
+    private long dropped;
+
     /**
      * Creates the assembler of a connection.
      *
@@ -37,12 +40,14 @@ public final class Assembler {
      *
      * @param data a fragment, or the end of a message
      * @return the whole message, or null if fragments are missing
-     * @throws RefusedException if the message exceeds the limit, or the budget is exhausted
+     * @throws RefusedException if the budget is exhausted, or with {@link RejectReason#TOO_LARGE} at the end of a message that exceeds the
+     *     limit. After the latter, the next message can be added
      */
     public @Nullable Data add(Data data) throws RefusedException {
         byte[] body = data.body();
-        if (body.length > limit - held) {
-            throw new RefusedException(RejectReason.OVERSIZE, "a message has more than " + limit + " bytes");
+        if (dropped > 0 || body.length > limit - held) {
+            drop(data);
+            return null;
         }
         if (data.kind() != Data.Kind.FRAGMENT && held == 0) {
             return data;
@@ -56,6 +61,17 @@ public final class Assembler {
         held += body.length;
         fragments.add(body);
         return data.kind() == Data.Kind.FRAGMENT ? null : new Data(data.kind(), whole());
+    }
+
+    private void drop(Data data) throws RefusedException {
+        long length = dropped + held + data.body().length;
+        release();
+        if (data.kind() != Data.Kind.FRAGMENT) {
+            throw new RefusedException(
+                    RejectReason.TOO_LARGE,
+                    "a message of " + length + " bytes is too large, since messageBytes is " + limit);
+        }
+        dropped = length;
     }
 
     private byte[] whole() {
@@ -72,6 +88,7 @@ public final class Assembler {
     public void release() {
         fragments.clear();
         held = 0;
+        dropped = 0;
         budget.give(charged);
         charged = 0;
     }

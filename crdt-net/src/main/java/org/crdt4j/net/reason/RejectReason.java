@@ -48,7 +48,7 @@ public enum RejectReason {
     LIMIT_EXCEEDED(19),
     /** The replica refused a message for another reason, such as an object of an incompatible type. */
     REFUSED_DATA(20),
-    /** A message of this node's own replica is larger than a frame can be. */
+    /** A message of a peer or of this node's own replica exceeds the node's {@code messageBytes}. It is dropped, and the link stays. */
     TOO_LARGE(21),
     /** A bug in this program; the log has the stack trace. */
     INTERNAL(22),

@@ -326,7 +326,22 @@ final class FrameTest {
         assertNull(assembler.add(new Data(Data.Kind.FRAGMENT, new byte[6])));
         RefusedException refusal =
                 assertThrows(RefusedException.class, () -> assembler.add(new Data(Data.Kind.END, new byte[5])));
-        assertEquals(RejectReason.OVERSIZE, refusal.reason());
+        assertEquals(RejectReason.TOO_LARGE, refusal.reason());
+    }
+
+    @Test
+    void messageBeyondTheLimit_holdsNoMemory_andTheNextOneIsWhole() throws RefusedException {
+        Budget budget = new Budget(1_000);
+        Assembler assembler = new Assembler(900, budget);
+        for (int fragment = 0; fragment < 100; fragment++) {
+            assertNull(assembler.add(new Data(Data.Kind.FRAGMENT, new byte[800])));
+        }
+        assertNull(new Assembler(900, budget).add(new Data(Data.Kind.FRAGMENT, new byte[800])));
+        RefusedException refusal =
+                assertThrows(RefusedException.class, () -> assembler.add(new Data(Data.Kind.END, new byte[1])));
+        assertEquals("a message of 80001 bytes is too large, since messageBytes is 900", refusal.getMessage());
+        Data next = new Data(Data.Kind.END, new byte[5]);
+        assertEquals(next, assembler.add(next));
     }
 
     @Test

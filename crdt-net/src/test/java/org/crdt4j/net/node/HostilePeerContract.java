@@ -304,13 +304,17 @@ abstract class HostilePeerContract extends LiveNodes {
     }
 
     @Test
-    void endlessMessage_isRefusedAtTheLimit() throws Exception {
+    void messageAboveTheLimit_isCalledTooLarge_andCostsNoLink() throws Exception {
         try (RawPeer hostile = RawPeer.greeted(transport(), address, 66)) {
             byte[] fragment = Frame.encode(new Data(Data.Kind.FRAGMENT, new byte[100_000]));
             for (int i = 0; i < 4; i++) {
                 hostile.send(fragment);
             }
-            assertEquals(RejectReason.OVERSIZE, hostile.awaitEnd());
+            hostile.send(Attack.data("P dropped"));
+            hostile.send(Attack.data("P fine"));
+            assertTrue(victim.awaitWords("fine"));
+            assertEquals(1, node.stats().rejects(RejectReason.TOO_LARGE));
+            assertEquals(0, node.stats().rejects(RejectReason.OVERSIZE));
         }
     }
 
