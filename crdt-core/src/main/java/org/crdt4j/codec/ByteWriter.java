@@ -17,10 +17,16 @@ final class ByteWriter {
     /* room for up to ten bytes is reserved for a number, even if it needs only one */
     private static final int SLACK = 16;
 
+    /* A value may exceed its limit by this much while it is written, since a record takes back the defaults at its end. */
+    private static final int VALUE_SLACK = 1 << 16;
+
+    private static final int NO_VALUE = -1;
+
     private final Limits limits;
     private byte[] bytes;
     private int size;
     private int items;
+    private int valueStart = NO_VALUE;
 
     ByteWriter(Limits limits) {
         this.limits = limits;
@@ -55,6 +61,7 @@ final class ByteWriter {
 
     private void reserve(int more) {
         if (more > bytes.length - size) {
+            requireInValue(more);
             long wanted = Math.max(Math.max(INITIAL, (long) size + more), 2L * bytes.length);
             long most = (long) limits.maxMessageBytes() + SLACK;
             if ((long) size + more > most) {
@@ -64,11 +71,37 @@ final class ByteWriter {
         }
     }
 
-    /** Throws an exception if a number of further bytes would make the message too long, before memory is allocated for them. */
+    /** Throws an exception if a number of further bytes would make the message or the value too long, before memory is allocated for them. */
     void require(long more) {
+        requireInValue(more);
         if (size + more > limits.maxMessageBytes()) {
             throw tooLong();
         }
+    }
+
+    /** Notes that a value of the application starts here, so that the buffer does not grow far beyond the limit of a value. */
+    void beginValue() {
+        valueStart = size;
+    }
+
+    /** Ends the value, and returns its length. */
+    int endValue() {
+        int length = size - valueStart;
+        valueStart = NO_VALUE;
+        return length;
+    }
+
+    private void requireInValue(long more) {
+        long length = size + more - valueStart;
+        if (valueStart != NO_VALUE && length - VALUE_SLACK > limits.maxValueBytes()) {
+            throw valueTooLong("a value of at least " + (length - SLACK));
+        }
+    }
+
+    /** Returns the refusal of a value, which the argument names together with its length. */
+    LimitExceededException valueTooLong(String value) {
+        return new LimitExceededException(value + " bytes, more than maxValueBytes = " + limits.maxValueBytes()
+                + ": divide it, or raise the limit at every replica");
     }
 
     /** Checks the exact length, since {@link #reserve} permits some slack. */

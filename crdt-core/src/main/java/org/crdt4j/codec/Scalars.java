@@ -116,6 +116,7 @@ final class Scalars {
     }
 
     private static void writeBigInteger(BigInteger value, ByteWriter out) {
+        out.require(value.bitLength() / Byte.SIZE);
         out.writeCounted(value.toByteArray());
     }
 

@@ -33,6 +33,7 @@ final class Text {
         if (text.length() <= FEW && out.writeAscii(Tag.SHORT_TEXT + text.length(), text)) {
             return;
         }
+        out.require(text.length());
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         /* getBytes has replaced what UTF-8 cannot represent by question marks */
         if (Octets.contain(bytes, '?') && !isProper(text)) {

@@ -56,16 +56,19 @@ final class ValueWriter {
 
     /** Writes a whole value. */
     void writeWhole(Object value, boolean asKey, boolean asExact) {
-        int start = bytes.size();
         key = asKey;
         exact = asExact;
-        write(value);
+        int length;
+        bytes.beginValue();
+        try {
+            write(value);
+        } finally {
+            length = bytes.endValue();
+        }
         key = false;
         exact = false;
-        if (bytes.size() - start > bytes.limits().maxValueBytes()) {
-            throw new LimitExceededException("a value of " + (bytes.size() - start)
-                    + " bytes, more than maxValueBytes = " + bytes.limits().maxValueBytes() + ": "
-                    + value.getClass().getName());
+        if (length > bytes.limits().maxValueBytes()) {
+            throw bytes.valueTooLong("a value (" + value.getClass().getName() + ") of " + length);
         }
     }
 

@@ -10,6 +10,9 @@ public final class ObjectNames {
     /** What applications are told in place of the name of an internal object. */
     private static final String INTERNAL = "(internal data of crdt4j)";
 
+    /** A message has only the start of a longer name, which may itself be the input that is too large. */
+    private static final int MAX_QUOTED = 1_000;
+
     private ObjectNames() {}
 
     /** Returns the name that a report to the application has for an object. */
@@ -19,7 +22,12 @@ public final class ObjectNames {
 
     /** Returns the words for an object in a message: its name in quotes, unless it is internal. */
     public static String quoted(String name) {
-        return isInternal(name) ? "the library's internal data" : "'" + name + "'";
+        if (isInternal(name)) {
+            return "the library's internal data";
+        }
+        return name.length() <= MAX_QUOTED
+                ? "'" + name + "'"
+                : "'" + name.substring(0, MAX_QUOTED) + "...' (a name of " + name.length() + " characters)";
     }
 
     /** Whether a name is reserved for an object of the library, see {@link InternalSet}. */

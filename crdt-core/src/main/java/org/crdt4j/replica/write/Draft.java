@@ -7,12 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.document.Document;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Interruption;
+import org.crdt4j.replica.large.DeltaSplitter;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.store.DotlessEntry;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -20,7 +25,7 @@ import org.crdt4j.replica.store.ReplicaSettings;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of a transaction so far. Guarded by the replica's lock. */
-public final class Draft {
+public final class Draft implements IntConsumer {
 
     /* All changes are made to copies. The deltas are joined into the objects only on success, so no rollback is needed. The updating thread holds
      * the lock throughout. */
@@ -32,6 +37,12 @@ public final class Draft {
     private boolean mutating;
     private boolean over;
     private boolean hasNewTypes;
+
+    /* The copies keep each value, so a transaction that cannot be sent has to be refused before it fills the heap. Later writes may replace
+     * earlier ones, so the bytes of the admitted values only say when to measure. */
+    private long bytesSinceMeasuring;
+    /* It fails the transaction, even if the application has caught it. */
+    private @Nullable LimitExceededException tooLarge;
 
     Draft(ReplicaSettings settings, LocalIdentity identity, ObjectLookup entries) {
         this.settings = settings;
@@ -83,6 +94,20 @@ public final class Draft {
                     && entry.clock().snapshot().covers(copy.clock().snapshot());
         }
 
+        /* Keeps only the join of the deltas, which frees the values that were replaced. Encoding it in parts needs no large buffer. */
+        private long measure(Codec codec) {
+            D joined = delta();
+            deltas.clear();
+            deltas.add(joined);
+            long bytes = 0;
+            DeltaSplitter<D> parts =
+                    new DeltaSplitter<>(entry.type(), joined, codec.plain(), BatchLimits.STANDARD, null);
+            while (parts.hasNext()) {
+                bytes += parts.next().length;
+            }
+            return bytes;
+        }
+
         /** Returns the join of all deltas. They are joined in pairs, so that many small changes do not take quadratic time. */
         D delta() {
             Interruption.check(interruption);
@@ -114,7 +139,51 @@ public final class Draft {
     /** Runs mutators on the copy of an object. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
+        checkNotTooLarge();
         mutating(() -> change(object, type).update(mutators));
+        if (bytesSinceMeasuring > settings.codec().limits().maxMessageBytes()) {
+            measure();
+        }
+    }
+
+    /** Returns the checks for the values that this transaction writes to an object. */
+    public Admission admission(String object) {
+        return entries.admission(object, this);
+    }
+
+    /** Counts the bytes of a value that has passed its check. */
+    @Override
+    public void accept(int bytes) {
+        bytesSinceMeasuring += bytes;
+    }
+
+    private void measure() {
+        bytesSinceMeasuring = 0;
+        try {
+            long bytes = 0;
+            for (Change<?, ?, ?> change : changes.values()) {
+                bytes += change.measure(settings.codec());
+                checkSize(bytes);
+            }
+        } catch (LimitExceededException refusal) {
+            tooLarge = refusal;
+            throw refusal;
+        }
+    }
+
+    /** Refuses the transaction if the bytes of some of its changes already exceed a message. */
+    void checkSize(long bytes) {
+        int most = settings.codec().limits().maxMessageBytes();
+        if (bytes > most) {
+            throw new LimitExceededException("a transaction of more than maxMessageBytes = " + most
+                    + ": change less at once, or raise the limit at every replica");
+        }
+    }
+
+    private void checkNotTooLarge() {
+        if (tooLarge != null) {
+            throw tooLarge;
+        }
     }
 
     /** Removes all content from the copy of an object. */
@@ -126,6 +195,7 @@ public final class Draft {
     }
 
     Iterable<Change<?, ?, ?>> changes() {
+        checkNotTooLarge();
         return changes.values();
     }
 
@@ -233,6 +303,7 @@ public final class Draft {
 
     /** Discards all changes. */
     public void forget() {
+        tooLarge = null;
         changes.clear();
     }
 

@@ -2,6 +2,7 @@
 package org.crdt4j.replica.write;
 
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -77,7 +78,11 @@ public final class ObjectLookup {
 
     /** Returns the checks for the values of an object. Needs no lock. */
     public Admission admission(String object) {
-        return new Admission(settings.codec().plain(), settings.clock(), identity.id(), object);
+        return admission(object, bytes -> {});
+    }
+
+    Admission admission(String object, IntConsumer admitted) {
+        return new Admission(settings.codec().plain(), settings.clock(), identity.id(), object, admitted);
     }
 
     /** Returns what the handles of the objects share. Needs no lock. */
