@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.platform.PerClass;
 
 /** Protects hash tables against keys that were chosen to collide. */
 public final class Collisions {
@@ -16,14 +17,25 @@ public final class Collisions {
     /** The maximum number of keys with the same hash if they are not Comparable. */
     static final int MAX_EQUAL_HASHES = 1_024;
 
+    private static final PerClass<Boolean> IS_ORDERED = new PerClass<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return Arrays.stream(type.getGenericInterfaces()).anyMatch(implemented -> isOrderOf(type, implemented));
+        }
+    };
+
     private Collisions() {}
 
     /** Throws a {@link LimitExceededException} if building a hash table of these keys would take excessively long. */
     public static void check(Collection<?> keys) {
         if (isExcessive(keys)) {
-            throw new LimitExceededException("more than " + MAX_EQUAL_HASHES
-                    + " keys or elements with the same hash code: give their class a better hashCode");
+            throw refusal();
         }
+    }
+
+    static LimitExceededException refusal() {
+        return new LimitExceededException("more than " + MAX_EQUAL_HASHES
+                + " keys or elements with the same hash code: give their class a better hashCode");
     }
 
     /** Returns whether building a hash table of these keys would take excessively long. */
@@ -42,9 +54,14 @@ public final class Collisions {
         return false;
     }
 
-    private static boolean isOrdered(Collection<?> keys) {
+    /** Returns whether a hash table keeps keys of a class in order if they have the same hash code. */
+    public static boolean isOrdered(Class<?> type) {
+        return IS_ORDERED.get(type);
+    }
+
+    static boolean isOrdered(Collection<?> keys) {
         Class<?> type = keys.iterator().next().getClass();
-        if (Arrays.stream(type.getGenericInterfaces()).noneMatch(implemented -> isOrderOf(type, implemented))) {
+        if (!isOrdered(type)) {
             return false;
         }
         for (Object key : keys) {

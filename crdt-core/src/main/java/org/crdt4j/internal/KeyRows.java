@@ -80,6 +80,11 @@ public final class KeyRows<K> {
         return keys.length;
     }
 
+    /** Returns whether more than {@link #MAX_EQUAL} keys have had the same hash code. */
+    public boolean isCrowded() {
+        return rowsOfEqualHashes != null;
+    }
+
     /** Returns the number of insertions and removals so far, so that iterators can detect them. */
     public int edits() {
         return edits;

@@ -80,6 +80,7 @@ public final class OpAddWinsSet<E> extends OpSet<E, AddWinsSet<E>, Causal<DotMap
      */
     @CheckReturnValue
     public Operation<E> add(E element) {
+        storeOf(kernel()).checkRoomFor(Objects.requireNonNull(element, "element"));
         DotSet observed = dotsOf(kernel(), element);
         return preparation()
                 .note(new Add<>(observed.isEmpty() ? element : storeOf(kernel()).keyLike(element), observed));

@@ -62,12 +62,14 @@ public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>
      */
     @CheckReturnValue
     public Add<E> add(E element) {
-        return preparation().note(new Add<>(Elements.of(Objects.requireNonNull(element, "element"))));
+        return preparation()
+                .note(new Add<>(Elements.of(kernel().withRoom(Objects.requireNonNull(element, "element")))));
     }
 
     /** Prepares to add several elements in one operation. */
     @CheckReturnValue
     public Add<E> addAll(Collection<? extends E> elements) {
+        kernel().checkRoomFor(elements);
         return preparation().note(new Add<>(Elements.copyOf(elements)));
     }
 

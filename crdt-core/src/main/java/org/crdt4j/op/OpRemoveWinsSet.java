@@ -88,6 +88,7 @@ public final class OpRemoveWinsSet<E>
      */
     @CheckReturnValue
     public Operation<E> add(E element) {
+        storeOf(kernel()).checkRoomFor(Objects.requireNonNull(element, "element"));
         return preparation().note(new Add<>(element, dotsOf(kernel(), element)));
     }
 

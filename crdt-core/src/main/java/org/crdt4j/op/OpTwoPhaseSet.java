@@ -75,12 +75,14 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
      */
     @CheckReturnValue
     public Operation<E> add(E element) {
-        return preparation().note(new Add<>(Elements.of(Objects.requireNonNull(element, "element"))));
+        return preparation()
+                .note(new Add<>(Elements.of(kernel().withRoom(Objects.requireNonNull(element, "element")))));
     }
 
     /** Prepares to add several elements in one operation. It has no effect on those that were removed. */
     @CheckReturnValue
     public Operation<E> addAll(Collection<? extends E> elements) {
+        kernel().checkRoomFor(elements);
         return preparation().note(new Add<>(Elements.copyOf(elements)));
     }
 

@@ -147,7 +147,7 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
         return new ReplicatedSet<>(
                 object(object, LastWriterWinsSet.<E>type()),
                 LastWriterWinsSet::add,
-                (set, elements) -> elements.forEach(set::add),
+                LastWriterWinsSet::addAll,
                 LastWriterWinsSet::remove,
                 LastWriterWinsSet::clear);
     }

@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
@@ -121,7 +122,7 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
      * @return the delta, even if the element is already present: other replicas may not have it
      */
     public Elements<E> add(E element) {
-        return commit(Elements.of(kept(Objects.requireNonNull(element, "element"))));
+        return commit(Elements.of(live.withRoom(kept(Objects.requireNonNull(element, "element")))));
     }
 
     @SuppressWarnings("unchecked") // a decoded copy has the class of its original
@@ -131,7 +132,21 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
 
     /** Adds several elements in one delta. */
     public Elements<E> addAll(Collection<? extends E> elements) {
-        return commit(Elements.copyOf(ValueRole.KEY.<E>keepAll(elements, (element, role) -> kept(element))));
+        Collection<? extends E> kept = ValueRole.KEY.<E>keepAll(elements, (element, role) -> kept(element));
+        checkRoomFor(kept);
+        return commit(Elements.copyOf(kept));
+    }
+
+    /** Refuses elements that are about to be added, if too many would then have the same hash code. */
+    @InternalApi
+    public void checkRoomFor(Collection<? extends E> elements) {
+        live.checkRoomFor(elements);
+    }
+
+    /** Like {@link #checkRoomFor}, and returns the element. */
+    @InternalApi
+    public E withRoom(E element) {
+        return live.withRoom(element);
     }
 
     private Elements<E> commit(Elements<E> delta) {

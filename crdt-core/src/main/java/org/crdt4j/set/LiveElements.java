@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
+import org.crdt4j.internal.CollisionGuard;
 import org.crdt4j.internal.LayeredMap;
 import org.crdt4j.internal.LiveSet;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,9 @@ final class LiveElements<E> {
 
     /* null after a change */
     private @Nullable Elements<E> snapshot;
+
+    /* null while the set is small */
+    private @Nullable CollisionGuard guard;
 
     boolean contains(Object element) {
         return elements.get(element) != null;
@@ -32,6 +37,28 @@ final class LiveElements<E> {
     /** Returns a read-only view that follows all changes. */
     Set<E> view() {
         return new LiveSet<>(() -> Collections.unmodifiableSet(now()).iterator(), this::size, this::contains);
+    }
+
+    /** Refuses elements that a mutator is about to add, if too many would then have the same hash code. */
+    void checkRoomFor(Collection<? extends E> added) {
+        if (size() + added.size() > CollisionGuard.LIMIT) {
+            guard().checkAll(added);
+        }
+    }
+
+    /** Like {@link #checkRoomFor}, and returns the element. */
+    E withRoom(E element) {
+        if (size() >= CollisionGuard.LIMIT) {
+            guard().check(element);
+        }
+        return element;
+    }
+
+    private CollisionGuard guard() {
+        if (guard == null) {
+            guard = new CollisionGuard(this::contains);
+        }
+        return guard;
     }
 
     /** Returns whether the element was absent. */

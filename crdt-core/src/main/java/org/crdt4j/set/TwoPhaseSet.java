@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
@@ -145,7 +146,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
      */
     public Phases<E> add(E element) {
         E kept = kept(Objects.requireNonNull(element, "element"));
-        return commit(Phases.added(isRemoved(kept) ? Elements.none() : Elements.of(kept)));
+        return commit(Phases.added(isRemoved(kept) ? Elements.none() : Elements.of(present.withRoom(kept))));
     }
 
     @SuppressWarnings("unchecked") // a decoded copy has the class of its original
@@ -155,7 +156,9 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
 
     /** Adds several elements in one delta, except those that were removed before. */
     public Phases<E> addAll(Collection<? extends E> elements) {
-        Elements<E> all = Elements.copyOf(ValueRole.KEY.<E>keepAll(elements, (element, role) -> kept(element)));
+        Collection<? extends E> kept = ValueRole.KEY.<E>keepAll(elements, (element, role) -> kept(element));
+        checkRoomFor(kept);
+        Elements<E> all = Elements.copyOf(kept);
         return commit(Phases.added(all.without(this::isRemoved)));
     }
 
@@ -177,6 +180,18 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     /** Permanently removes every element that this replica has seen in the set. */
     public Phases<E> clear() {
         return commit(Phases.removed(present.snapshot()));
+    }
+
+    /** Refuses elements that are about to be added, if too many would then have the same hash code. */
+    @InternalApi
+    public void checkRoomFor(Collection<? extends E> elements) {
+        present.checkRoomFor(elements);
+    }
+
+    /** Like {@link #checkRoomFor}, and returns the element. */
+    @InternalApi
+    public E withRoom(E element) {
+        return present.withRoom(element);
     }
 
     private Phases<E> commit(Phases<E> delta) {
