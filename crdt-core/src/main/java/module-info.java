@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Conflict-free replicated data types: causality, the types, their codec, and the replica that holds them. */
-@SuppressWarnings("module") // the modules that get the packages internal, platform, host and queue are built later
+@SuppressWarnings(
+        "module") // the modules that get the packages internal, platform, threads, host and queue are built later
 module org.crdt4j.core {
     requires static transitive org.jspecify;
     requires com.esotericsoftware.kryo.kryo5;
@@ -8,6 +9,7 @@ module org.crdt4j.core {
     requires static java.logging;
     requires static com.dynatrace.hash4j;
     requires static com.fasterxml.jackson.annotation;
+    requires static com.google.errorprone.annotations;
 
     exports org.crdt4j.annotation;
     exports org.crdt4j.causality;
@@ -38,6 +40,15 @@ module org.crdt4j.core {
             org.crdt4j.net,
             org.crdt4j.spaces,
             org.crdt4j.spring;
+    exports org.crdt4j.threads to
+            org.crdt4j.android,
+            org.crdt4j.jdbc,
+            org.crdt4j.kafka,
+            org.crdt4j.net,
+            org.crdt4j.server,
+            org.crdt4j.spaces,
+            org.crdt4j.spring,
+            org.crdt4j.yjs;
     exports org.crdt4j.replica.host to
             org.crdt4j.kafka,
             org.crdt4j.server,

@@ -31,4 +31,5 @@
 -dontwarn com.dynatrace.hash4j.**
 -dontwarn com.esotericsoftware.kryo.**
 -dontwarn com.fasterxml.jackson.annotation.**
+-dontwarn com.google.errorprone.annotations.**
 -dontwarn org.jspecify.annotations.**

@@ -180,6 +180,11 @@ final class HouseRulesCatchTest {
     }
 
     @Test
+    void useOfThePool_isCaught() {
+        assertCaught(HouseRulesTest.onlyAwaitAsyncUsesThePool, classDoing("org.crdt4j.threads.Workers.shared()"));
+    }
+
+    @Test
     void sockets_areCaught() {
         assertCaught(HouseRulesTest.noSockets, classDoing("new java.net.Socket()"));
         assertCaught(HouseRulesTest.noSockets, classDoing("java.nio.channels.SocketChannel.open()"));

@@ -21,8 +21,12 @@ import org.junit.jupiter.api.Test;
 /** A public package is exported, an inner one never. */
 @Tag("slow")
 final class ModuleExportsTest {
-    private static final Set<String> INNER =
-            Set.of("org.crdt4j.internal", "org.crdt4j.forms", "org.crdt4j.codec.kryo", "org.crdt4j.platform");
+    private static final Set<String> INNER = Set.of(
+            "org.crdt4j.internal",
+            "org.crdt4j.forms",
+            "org.crdt4j.codec.kryo",
+            "org.crdt4j.platform",
+            "org.crdt4j.threads");
 
     @Test
     void exports_areThePackagesWithPublicTypesButTheInnerOnes() throws IOException {

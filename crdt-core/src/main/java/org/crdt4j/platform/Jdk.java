@@ -6,8 +6,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -62,15 +60,6 @@ final class Jdk {
 
     static Checksum crc32c() {
         return new CRC32C();
-    }
-
-    static <T> CompletableFuture<T> completeOnTimeout(CompletableFuture<T> future, T value, long nanos) {
-        return future.completeOnTimeout(value, nanos, TimeUnit.NANOSECONDS);
-    }
-
-    static void runAfter(long nanos, Runnable task) {
-        CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
-                .execute(task);
     }
 
     static int mismatch(byte[] one, int from, int to, byte[] other, int otherFrom, int otherTo) {

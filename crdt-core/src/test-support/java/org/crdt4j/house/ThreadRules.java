@@ -40,8 +40,7 @@ public final class ThreadRules {
         return DescribedPredicate.describe("uses a timer or the shared pool of the JDK", access -> {
             JavaClass owner = access.getTargetOwner();
             String name = access.getName();
-            return owner.getName().equals("org.crdt4j.platform.Delays")
-                    || owner.isAssignableTo(ScheduledExecutorService.class)
+            return owner.isAssignableTo(ScheduledExecutorService.class)
                     || owner.isAssignableTo(ForkJoinPool.class)
                     || (owner.isEquivalentTo(Thread.class) && NEW_THREADS.contains(name))
                     || (owner.isAssignableTo(CompletionStage.class)

@@ -4,7 +4,6 @@ package org.crdt4j.platform;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -15,8 +14,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -151,14 +148,6 @@ final class ReplacementsTest {
         values.set(PerClass.inMap(
                 type -> type == Object.class ? List.of() : List.of(values.get().apply(type.getSuperclass()))));
         assertSame(values.get().apply(Long.class).get(0), values.get().apply(Number.class));
-    }
-
-    @Test
-    void aTimeoutCompletesOnlyAnOpenFuture() throws Exception {
-        assertTrue(Delays.OwnTimer.completeOnTimeout(new CompletableFuture<>(), true, 1)
-                .get(5, TimeUnit.MINUTES));
-        assertTrue(Delays.OwnTimer.completeOnTimeout(CompletableFuture.completedFuture(true), false, 0)
-                .get());
     }
 
     @Test

@@ -77,7 +77,7 @@ final class HouseRulesCatchTest {
     }
 
     @Test
-    void threadOfAFactory_isStartedOnlyByTheSupervisor() {
+    void threadOfAFactory_isStartedOnlyForAPool() {
         String body = "; class Reader {"
                 + " void start(java.util.concurrent.ThreadFactory threads) { threads.newThread(() -> {}).start(); } }";
         assertEquals(

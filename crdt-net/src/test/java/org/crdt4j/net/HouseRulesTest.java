@@ -54,7 +54,7 @@ final class HouseRulesTest {
             Map.entry("member", Set.of()),
             Map.entry("reason", Set.of()),
             Map.entry("threads", Set.of()),
-            Map.entry("storage", Set.of("threads")));
+            Map.entry("storage", Set.of()));
 
     private static final String[] PROTOCOLS = {
         ROOT + ".antientropy..",
@@ -114,7 +114,7 @@ final class HouseRulesTest {
     @ArchTest
     static final ArchRule oneWayToCreateThreads = ThreadRules.threadsStartOnlyIn("Threads");
 
-    /** A thread of a factory would run without the supervisor, and so would not survive a shortage. */
+    /** A thread of a factory would run outside a pool, and so would not survive a shortage. */
     @ArchTest
     static final ArchRule oneWayToStartThreads = noClasses()
             .that()

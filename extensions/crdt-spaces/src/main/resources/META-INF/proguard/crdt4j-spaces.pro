@@ -4,6 +4,5 @@
 -dontwarn java.net.http.**
 
 # These libraries are optional.
--dontwarn com.google.errorprone.annotations.**
 -dontwarn jakarta.servlet.**
 -dontwarn jakarta.websocket.**

@@ -8,10 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.internal.OnDemand;
-import org.crdt4j.platform.Delays;
 import org.crdt4j.replica.store.EventsBeyond;
 import org.crdt4j.replica.store.Token;
 import org.crdt4j.replica.write.ReplicaLock;
+import org.crdt4j.threads.Workers;
 
 /** The threads that wait until the replica has seen the events of a version or a token. Guarded by the replica's lock, which is not held while waiting. */
 public final class Waiters {
@@ -51,7 +51,8 @@ public final class Waiters {
         if (!addUnlessSeen(waiter)) {
             return CompletableFuture.completedFuture(true);
         }
-        CompletableFuture<Boolean> seen = Delays.completeOnTimeout(over, false, timeout)
+        CompletableFuture<Boolean> seen = Workers.shared()
+                .completeOnTimeout(over, false, timeout)
                 .thenApplyAsync(inTime -> {
                     remove(waiter);
                     return lock.call(() -> inTime && hasSeen(wanted));

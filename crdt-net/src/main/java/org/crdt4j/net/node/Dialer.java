@@ -44,7 +44,7 @@ final class Dialer {
         Dial dial = new Dial(seed);
         try {
             dials.add(dial);
-            driver.supervisor().start(DIALING, () -> run(dial));
+            driver.startThread(DIALING, () -> run(dial));
         } catch (RuntimeException | OutOfMemoryError e) {
             dials.remove(dial);
             driver.log().defect("starting a thread to dial " + seed, e);

@@ -6,26 +6,20 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
-import org.crdt4j.net.threads.TaskQueue;
-import org.crdt4j.net.threads.Threads;
+import org.crdt4j.threads.Shortage;
+import org.crdt4j.threads.Workers;
 
 /**
  * Makes the futures of calls that wait for peers. They complete in a pool of their own, since the stages that depend on them are code of
  * the application: it must not hold up a connection, and it may wait for another such future. Thread-safe.
  */
 final class PeerFutures {
-    private static final long IDLE_MILLIS = 10_000;
-
     private final Driver driver;
-    private final TaskQueue completions;
+    private final Workers completions;
 
     PeerFutures(Driver driver) {
         this.driver = driver;
-        completions = driver.supervisor()
-                .parallelQueue(
-                        "completing futures",
-                        Threads.platform("crdt4j-" + driver.participant().name() + "-futures-"),
-                        IDLE_MILLIS);
+        completions = Workers.forFutures("crdt4j-" + driver.participant().name() + "-futures", driver.threadFailure());
     }
 
     static void check(int peers, Duration timeout) {
@@ -74,8 +68,10 @@ final class PeerFutures {
 
     /* A future does not wait for a thread, since all threads of the process may be waiting for such futures. */
     private void execute(Runnable completion) {
-        if (!completions.offerIfThreadComes(completion)) {
+        if (completions.isClosed() || completions.lacksThreads()) {
             completion.run();
+        } else {
+            completions.execute(() -> Shortage.outlast(completion));
         }
     }
 

@@ -2,11 +2,12 @@
 package org.crdt4j.net.storage;
 
 import java.io.IOException;
-import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.crdt4j.net.threads.Supervisor;
-import org.crdt4j.net.threads.TaskQueue;
-import org.crdt4j.net.threads.Threads;
+import org.crdt4j.platform.Logger;
+import org.crdt4j.threads.Shortage;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DiskThread {
 
-    private static final long IDLE_MILLIS = 1_000;
+    private static final Duration IDLE = Duration.ofSeconds(1);
     private static final String WRITING = "writing a snapshot";
 
     /** The task; runs until no work is left. */
@@ -25,10 +26,10 @@ final class DiskThread {
 
     private final Work work;
     private final Runnable task = this::run;
-    private final Supervisor supervisor = new Supervisor(Threads.named("crdt4j-storage"), () -> {});
-    private final TaskQueue thread = supervisor.serialQueue(WRITING, IDLE_MILLIS);
+    private final ThreadFailure incidents =
+            new ThreadFailure(Logger.named("org.crdt4j.net"), "the storage", "Open the replica again");
+    private final Workers thread = Workers.onDemand("crdt4j-storage", 1, incidents, IDLE, null);
     private final AtomicBoolean isScheduled = new AtomicBoolean();
-    private volatile boolean isDelayLogged;
     private volatile @Nullable Throwable failure;
 
     DiskThread(Work work) {
@@ -49,12 +50,12 @@ final class DiskThread {
 
     /** Notes that the task has left work undone, which the next {@link #check} schedules again. */
     void postpone(OutOfMemoryError shortage) {
-        supervisor.caught(WRITING, shortage);
+        incidents.survived(WRITING, shortage);
     }
 
     /** Runs another task, which must not throw. */
     void execute(Runnable other) {
-        thread.execute(other);
+        thread.execute(() -> Shortage.outlast(other));
     }
 
     private void run() {
@@ -74,25 +75,9 @@ final class DiskThread {
         if (thrown != null) {
             throw new IOException(thrown instanceof IOException ? thrown.getMessage() : thrown.toString(), thrown);
         }
-        if (supervisor.takeIncident()) {
-            resume();
-        }
-    }
-
-    private void resume() {
-        try {
+        if (incidents.takeIncident()) {
             wake();
-            supervisor.retryStarts();
-            if (!isDelayLogged) {
-                System.getLogger("org.crdt4j.net")
-                        .log(
-                                Level.WARNING,
-                                "a snapshot is delayed, because the process was short of heap or threads. The journal keeps all"
-                                        + " changes. If this recurs, raise the limit of the heap or of the threads");
-                isDelayLogged = true;
-            }
-        } catch (OutOfMemoryError shortage) {
-            postpone(shortage);
         }
+        thread.resume();
     }
 }

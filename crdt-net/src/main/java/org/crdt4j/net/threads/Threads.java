@@ -14,17 +14,10 @@ public final class Threads {
     /** Returns a factory for daemon threads. */
     public static ThreadFactory platform(String prefix) {
         AtomicLong number = new AtomicLong();
-        return task -> daemon(task, prefix + number.getAndIncrement());
-    }
-
-    /** Returns a factory for daemon threads that all have one name. */
-    public static ThreadFactory named(String name) {
-        return task -> daemon(task, name);
-    }
-
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
+        return task -> {
+            Thread thread = new Thread(task, prefix + number.getAndIncrement());
+            thread.setDaemon(true);
+            return thread;
+        };
     }
 }

@@ -139,7 +139,7 @@ final class NodeShortageTest extends LiveNodes {
             failOnce("accept", new OutOfMemoryError("Java heap space"));
             GossipNode pod = start(pod());
             assertChangesCross(pod, start(node("guest"), pod), "first");
-            assertTrue(log.await("pod: the process was short of heap or threads during accepting connections"));
+            assertTrue(log.await("pod: accepting connections lacked heap or a thread"));
             assertEquals(Optional.empty(), pod.threadFailure());
         }
     }
@@ -176,11 +176,11 @@ final class NodeShortageTest extends LiveNodes {
             assertRestartedSeedIsDialed(pod, seed);
 
             assertEquals(
-                    Optional.of(
-                            "a step of the protocol was interrupted by java.lang.OutOfMemoryError: Java heap space"),
+                    Optional.of("a step of the protocol failed with java.lang.OutOfMemoryError: Java heap space"),
                     pod.threadFailure());
-            assertTrue(log.await("pod: may no longer work fully", "Restart the process"));
-            assertEquals(1, log.with("may no longer work fully").size());
+            assertTrue(log.await(
+                    "pod: a step of the protocol has failed, and may have left work half done", "Restart the process"));
+            assertEquals(1, log.with("may have left work half done").size());
             assertEquals(Optional.empty(), pod.replica().storageFailure());
             assertTrue(pod.hasData());
         }

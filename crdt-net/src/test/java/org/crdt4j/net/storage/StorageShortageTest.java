@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
+import org.crdt4j.threads.ThreadStarts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,14 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The thread that writes snapshots runs out of heap or cannot be started. That delays the snapshot, and stops no replica. */
 @Timeout(300)
 final class StorageShortageTest {
-
-    /** A new thread copies this from the thread that creates it, which is how a test lets that fail. */
-    private static final InheritableThreadLocal<Boolean> LACKS_THREADS = new InheritableThreadLocal<>() {
-        @Override
-        protected Boolean childValue(Boolean ofParent) {
-            throw new OutOfMemoryError("unable to create native thread");
-        }
-    };
 
     @TempDir
     Path directory;
@@ -64,16 +57,14 @@ final class StorageShortageTest {
     }
 
     @Test
+    @SuppressWarnings("try") // the refusal only has to last for its block
     void snapshotWithoutAThread_isWrittenLater() {
         open(Disk.SYSTEM).close();
         Replica replica = open(Disk.SYSTEM);
-        LACKS_THREADS.set(true);
-        try {
+        try (var unused = ThreadStarts.refuse("crdt4j-storage"::equals)) {
             replica.map("pages").putAll(pages());
             replica.tick();
             assertFalse(hasSecondSnapshot());
-        } finally {
-            LACKS_THREADS.remove();
         }
         assertSnapshotEndsWhole(replica);
     }

@@ -4,8 +4,8 @@ package org.crdt4j.android;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /** Completes the futures of the application. */

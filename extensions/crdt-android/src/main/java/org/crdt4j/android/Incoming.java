@@ -10,8 +10,8 @@ import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.HandshakeRefusedException;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
-import org.crdt4j.spaces.threads.Retry;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Retry;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** The receiving side of a WebSocket of OkHttp. Its reading and its writing thread call it, so the monitor orders the calls of the session. */

@@ -8,7 +8,7 @@ import okhttp3.WebSocket;
 import okio.ByteString;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.SocketConnection;
-import org.crdt4j.spaces.threads.Retry;
+import org.crdt4j.threads.Retry;
 
 /**
  * The sending side of a WebSocket of OkHttp. OkHttp closes a socket whose queue overflows, which the uploads of a few large spaces would cause at

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.crdt4j.spaces.threads.LogLimit;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 
 /**
  * The application's {@code DataSource}. Only its driver can end a login that the database does not answer, so this class names such a wait in

@@ -3,7 +3,7 @@ package org.crdt4j.jdbc;
 
 import java.sql.SQLException;
 import org.crdt4j.spaces.store.StoreException;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Shortage;
 
 /** Turns what a driver throws into what a store throws. It has no static initializer, since its first use may come during a lack of heap. */
 final class Failures {

@@ -19,7 +19,7 @@ import org.crdt4j.platform.Logger;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
-import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.threads.ThreadFailure;
 import org.jspecify.annotations.Nullable;
 
 /**

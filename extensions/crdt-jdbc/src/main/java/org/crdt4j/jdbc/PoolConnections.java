@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,9 +15,9 @@ import org.crdt4j.jdbc.FollowerTables.Waiting;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.ApplicationCode;
-import org.crdt4j.spaces.threads.Shortage;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Shortage;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 
 /**
  * A follower that calls its handler when a space is quiet, and outside any transaction: a slow call must not lock the other spaces, or all of

@@ -5,7 +5,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 
 /**
  * Keeps the handlers of followers from taking the last connection of a pool that the spaces need too. Thread-safe.

@@ -5,8 +5,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
-import org.crdt4j.spaces.threads.Scheduled;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Scheduled;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,7 +16,7 @@ import java.time.Duration;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.spaces.store.Store;
-import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.threads.ThreadFailure;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.crdt4j.platform.Logger;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /** All threads that an instance starts itself. They survive a lack of heap, and a thread that cannot be started is tried again. Thread-safe. */
@@ -24,7 +24,7 @@ final class Background implements AutoCloseable {
     final Executor listeners;
 
     /* It completes futures, and so runs code of the application, which may wait for another of these futures. */
-    final Executor receipts;
+    final Workers receipts;
 
     private final String name;
     private final List<Workers> pools = new ArrayList<>();
@@ -42,7 +42,8 @@ final class Background implements AutoCloseable {
         closing = new Loop(pool("closing", 1), "writing the last states");
         opening = pool("opening", Integer.MAX_VALUE);
         listeners = pool("listeners", 1);
-        receipts = pool("receipts", Integer.MAX_VALUE);
+        receipts = Workers.forFutures(name + "-receipts", failure);
+        pools.add(receipts);
     }
 
     private Workers pool(String role, int limit) {

@@ -5,7 +5,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.spaces.cache.LifeCycle;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package org.crdt4j.kafka;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.threads.ThreadFailure;
 
 /**
  * Has the shards loaded again in which an error has interrupted a merge, as soon as that loses no change. Until then they stay in use, but no

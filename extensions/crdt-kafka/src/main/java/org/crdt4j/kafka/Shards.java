@@ -19,7 +19,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.host.HostedTwins;
 import org.crdt4j.spaces.cache.Cache;
-import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.threads.ThreadFailure;
 import org.jspecify.annotations.Nullable;
 
 /** The open shards: a {@link Cache} that loads with the {@link ShardOpener} and counts their {@link Footprint}s. Thread-safe. */

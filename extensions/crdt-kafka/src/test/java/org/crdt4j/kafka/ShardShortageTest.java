@@ -22,7 +22,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.kafka.Faults.Step;
 import org.crdt4j.op.OpPnCounter;
-import org.crdt4j.spaces.threads.ThreadStarts;
+import org.crdt4j.threads.ThreadStarts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

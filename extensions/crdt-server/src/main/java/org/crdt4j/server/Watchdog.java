@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.spaces.threads.Shortage;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Shortage;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**

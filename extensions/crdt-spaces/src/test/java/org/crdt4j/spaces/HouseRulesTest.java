@@ -110,7 +110,7 @@ final class HouseRulesTest {
             .resideInAnyPackage(ROOT, ROOT + ".cache", "org.crdt4j.replica..");
 
     @ArchTest
-    static final ArchRule oneWayToStartThreads = ThreadRules.threadsStartOnlyIn("Workers", "Timer");
+    static final ArchRule oneWayToStartThreads = ThreadRules.threadsStartOnlyIn();
 
     @ArchTest
     static final ArchRule onlyTheNetworkOfAClientHasSockets = noClasses()
@@ -126,6 +126,7 @@ final class HouseRulesTest {
     @ArchTest
     static final ArchRule oneWayIntoTheCore = CoreAccess.onlyThroughTheHostOr(
             "platform",
+            "threads",
             "internal.CloseListeners",
             "crdt.PrintableText",
             "crdt.RightsRule",

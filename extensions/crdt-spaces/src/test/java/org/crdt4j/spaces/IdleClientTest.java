@@ -19,7 +19,7 @@ import org.crdt4j.faults.Devices;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
-import org.crdt4j.spaces.threads.ScheduledTasks;
+import org.crdt4j.threads.ScheduledTasks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

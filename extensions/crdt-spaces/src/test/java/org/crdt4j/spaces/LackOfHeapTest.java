@@ -24,7 +24,7 @@ import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.SyncStatus;
-import org.crdt4j.spaces.threads.ThreadStarts;
+import org.crdt4j.threads.ThreadStarts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

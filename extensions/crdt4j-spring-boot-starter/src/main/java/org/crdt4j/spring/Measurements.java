@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 
 /**
  * Runs a long measurement on request, on a thread of its own and one at a time. A request waits only briefly for it, and otherwise gets the

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.crdt4j.spaces.threads.ThreadStarts;
+import org.crdt4j.threads.ThreadStarts;
 import org.junit.jupiter.api.Test;
 
 /** Requests neither wait for a long measurement nor start one after the other. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.crdt4j.spaces.store.Store;
-import org.crdt4j.spaces.threads.ThreadStarts;
+import org.crdt4j.threads.ThreadStarts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ package org.crdt4j.spaces.cache;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.Waiters;
+import org.crdt4j.threads.Retry;
 import org.jspecify.annotations.Nullable;
 
 /** The futures that wait until a log has the changes up to some number. Thread-safe. */

@@ -19,7 +19,7 @@ import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.host.ReplicaClasses;
 import org.crdt4j.replica.host.ReplicaHost;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /**

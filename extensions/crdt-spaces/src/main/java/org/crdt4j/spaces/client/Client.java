@@ -20,11 +20,11 @@ import org.crdt4j.spaces.sync.DeviceSync;
 import org.crdt4j.spaces.sync.SpaceList;
 import org.crdt4j.spaces.sync.SpaceSync;
 import org.crdt4j.spaces.sync.SyncReason;
-import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Shortage;
-import org.crdt4j.spaces.threads.ThreadFailure;
 import org.crdt4j.spaces.threads.Threads;
+import org.crdt4j.threads.Retry;
+import org.crdt4j.threads.Shortage;
+import org.crdt4j.threads.ThreadFailure;
 import org.jspecify.annotations.Nullable;
 
 /** Synchronises the spaces that an application uses with a server. Thread-safe. */
@@ -35,6 +35,7 @@ public final class Client {
     final SpaceHost spaces;
     final Device device;
     final Executor callbacks;
+    final Executor futures;
     final Executor trackThreads;
     final Connection connection;
     final Cursors cursors = new Cursors(this);
@@ -78,6 +79,7 @@ public final class Client {
         work = "synchronising with the server";
         trackThreads = threads.tracks;
         callbacks = threads.callbacks;
+        futures = threads.futures;
         otherPrograms = new OtherPrograms(this, spaces.deviceStore());
         overview = new Overview(callbacks);
         mySpaces = new MySpaces(this);
@@ -245,7 +247,7 @@ public final class Client {
 
     /** Returns an action that needs no heap, and lets a step that completes a future run as soon as there is heap for it. */
     Runnable outlasting(Runnable step) {
-        return new Retry(() -> callbacks.execute(() -> Shortage.outlast(step)));
+        return new Retry(() -> futures.execute(() -> Shortage.outlast(step)));
     }
 
     /** Reports an {@link Error} or a shortage that has interrupted work which a new connection does not repair. It needs no heap. */

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.threads.ApplicationCode;
-import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.threads.Retry;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.store.Store;
-import org.crdt4j.spaces.threads.Retry;
+import org.crdt4j.threads.Retry;
 
 /**
  * Finds what other programs have written to the store of the device, since they may end before they have sent it. A loaded space reports what

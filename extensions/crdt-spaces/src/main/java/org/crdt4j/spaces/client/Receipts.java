@@ -18,8 +18,8 @@ import org.crdt4j.replica.queue.Reissued;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
-import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.Waiters;
+import org.crdt4j.threads.Retry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -315,7 +315,7 @@ final class Receipts {
     void failNow(Receipt receipt, SyncReason reason, boolean mayStillBeSent) {
         SyncException failure = new SyncException(track.space, reason, mayStillBeSent);
         Retry handOver =
-                new Retry(() -> track.client.callbacks.execute(() -> receipt.future.completeExceptionally(failure)));
+                new Retry(() -> track.client.futures.execute(() -> receipt.future.completeExceptionally(failure)));
         if (waiting.remove(receipt.future)) {
             handOver.run();
         }

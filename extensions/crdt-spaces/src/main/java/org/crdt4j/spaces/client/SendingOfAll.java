@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReport;
-import org.crdt4j.spaces.threads.Shortage;
 import org.crdt4j.spaces.threads.Waiters;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** One call of {@code sendAll}. The connection's queue owns it until all its parts are done. */
@@ -59,7 +59,7 @@ final class SendingOfAll {
     }
 
     private void fail(SyncReason reason) {
-        client.callbacks.execute(() -> result.completeExceptionally(new SyncException(reason)));
+        client.futures.execute(() -> result.completeExceptionally(new SyncException(reason)));
     }
 
     /* Goes on when the queues of some spaces have done their steps. */

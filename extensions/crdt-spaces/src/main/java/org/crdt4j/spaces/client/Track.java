@@ -14,7 +14,7 @@ import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** What a client knows of one space. Its own queue owns it, except for what is volatile or says otherwise. */
@@ -273,7 +273,7 @@ final class Track {
         } finally {
             statusLock.unlock();
         }
-        receipts.handOver(outcomes, client.callbacks);
+        receipts.handOver(outcomes, client.futures);
     }
 
     /** Returns the progress of the upload, or else of a download. */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Shortage;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Shortage;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the steps of one space in order. A step may wait for the lock of that space, and no other space waits for it. Thread-safe. */

@@ -16,7 +16,7 @@ import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 
 /** Sends signals in order without waiting for the store, and passes on those that arrive. The first byte is the kind. Thread-safe. */
 public final class Signals {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.crdt4j.replica.ListenerCalls;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the calls of listeners that no writing thread makes, and lets closing wait for the calls that are pending. Thread-safe. */

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.store.StoreException;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 
 /** A wait for a token. It keeps the space loaded, and goes on if its replica is replaced. Thread-safe. */
 final class TokenWait {
@@ -37,7 +37,7 @@ final class TokenWait {
         TokenWait wait = new TokenWait(spaces, callbacks, space, token, timeout);
         var unused = wait.seen.whenComplete((result, failure) -> pin.close());
         wait.ask();
-        if (!wait.seen.isDone()) { // the timer of the replica is that of the JDK, which a lack of heap can stop
+        if (!wait.seen.isDone()) { // the replica uses the common pool of the JDK, which a lack of heap can stop
             var unusedToo = Workers.shared()
                     .completeOnTimeout(
                             wait.seen, false, Duration.ofNanos(wait.nanos).plus(GRACE));

@@ -11,7 +11,7 @@ import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.Jobs;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 
 /** The work that open spaces do at intervals. Thread-safe. */
 public final class Upkeep {

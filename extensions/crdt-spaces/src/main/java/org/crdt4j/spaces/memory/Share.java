@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.LinkedList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.spaces.threads.Retry;
+import org.crdt4j.threads.Retry;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -32,7 +32,7 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.threads.LogLimit;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** What the sessions of one endpoint share: who watches which space, and the news of the store. Thread-safe. */

@@ -8,7 +8,7 @@ import org.crdt4j.spaces.protocol.Block;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /**

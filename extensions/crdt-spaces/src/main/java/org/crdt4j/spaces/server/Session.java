@@ -25,7 +25,7 @@ import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,9 +6,9 @@ import java.util.Deque;
 import java.util.LinkedList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.spaces.loaded.LoadedSpace;
-import org.crdt4j.spaces.threads.Retry;
-import org.crdt4j.spaces.threads.Shortage;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Retry;
+import org.crdt4j.threads.Shortage;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**

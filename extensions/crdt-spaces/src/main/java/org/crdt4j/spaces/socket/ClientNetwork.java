@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.platform.VirtualMachine;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 
 /** How a client reaches its server, and its time. Implement it for another WebSocket library, or for a test. Thread-safe. */
 public interface ClientNetwork {

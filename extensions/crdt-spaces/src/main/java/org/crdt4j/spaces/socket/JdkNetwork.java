@@ -15,10 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Shortage;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Retry;
+import org.crdt4j.threads.Shortage;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /** Connects by the WebSocket client of the JDK. Thread-safe. */

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.threads;
 
 import java.util.function.Supplier;
+import org.crdt4j.threads.Workers;
 
 /**
  * Calls code of the application, which may block for any length of time. The caller must hold no lock and must not be the writer, and tests check that. If the caller is

@@ -6,6 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.crdt4j.threads.Resumable;
+import org.crdt4j.threads.Retry;
+import org.crdt4j.threads.Workers;
 
 /** One kind of background work by the name of a space. Requests are merged, and one thread at a time works on a name. Thread-safe. */
 public final class Jobs {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 
 /** The threads of open spaces. */
 public final class Threads {
@@ -27,8 +29,11 @@ public final class Threads {
 
     private static final long LONGEST_FINISH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Runs listeners, completes the futures of the application and asks for tokens. A task that blocks here delays no other. */
+    /** Runs listeners and asks for tokens. A task that blocks here delays no other. */
     public final Executor callbacks;
+
+    /** Completes the futures of the application. Slow stages share threads here. */
+    public final Executor futures;
 
     /** Runs the queues of the sessions of a server. */
     public final Executor connections;
@@ -68,6 +73,9 @@ public final class Threads {
                 "the spaces '" + name + "'", "Close the spaces and open them again, or restart the process");
         timer = pool("timer", TIMERS);
         callbacks = choice.apply("callbacks", pool("callbacks", Integer.MAX_VALUE));
+        Workers futurePool = Workers.forFutures(prefix + "callbacks", failure);
+        pools.add(futurePool);
+        futures = choice.apply("callbacks", futurePool);
         connections = choice.apply("connections", pool("connections", CONNECTIONS));
         tracks = choice.apply("tracks", pool("tracks", TRACKS));
         readers = choice.apply("reader", untilClosed(pool("reader", READERS)));

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /**

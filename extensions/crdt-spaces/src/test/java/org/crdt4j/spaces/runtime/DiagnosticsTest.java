@@ -3,8 +3,8 @@ package org.crdt4j.spaces.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.crdt4j.spaces.threads.ThreadFailure;
 import org.crdt4j.testing.CapturedLog;
+import org.crdt4j.threads.ThreadFailure;
 import org.junit.jupiter.api.Test;
 
 /** What the log says of failures. */

@@ -12,6 +12,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 import org.junit.jupiter.api.Test;
 
 final class SerialQueueTest {
@@ -94,7 +96,7 @@ final class SerialQueueTest {
 
     @Test
     void tasksOfManyThreadsNeverOverlap() {
-        Workers workers = Workers.unlimited("test", ThreadFailure.UNOWNED);
+        Workers workers = Workers.unlimited("test", new ThreadFailure("the test", "Run it again"));
         for (SerialQueue shared : List.of(SerialQueue.on(workers), SerialQueue.direct())) {
             int[] count = {0};
             Stream.<Consumer<Runnable>>of(shared::execute, shared::executeHereIfIdle, shared::runAndWait)

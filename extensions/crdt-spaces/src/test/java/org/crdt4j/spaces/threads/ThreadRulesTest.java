@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -13,7 +12,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.house.ThreadRules;
-import org.crdt4j.platform.Delays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,12 +51,6 @@ final class ThreadRulesTest {
         }
     }
 
-    static final class TimerOfTheCore {
-        void start(Runnable task) {
-            Delays.runAfter(Duration.ZERO, task);
-        }
-    }
-
     static final class GivenPool {
         Future<?> start(Runnable task, Executor pool) {
             return CompletableFuture.runAsync(task, pool);
@@ -72,15 +64,7 @@ final class ThreadRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            classes = {
-                OwnThread.class,
-                OwnPool.class,
-                OwnTimer.class,
-                SharedPool.class,
-                SharedTimer.class,
-                TimerOfTheCore.class
-            })
+    @ValueSource(classes = {OwnThread.class, OwnPool.class, OwnTimer.class, SharedPool.class, SharedTimer.class})
     void anotherWayIsFound(Class<?> type) {
         assertTrue(breaksTheRule(type));
     }

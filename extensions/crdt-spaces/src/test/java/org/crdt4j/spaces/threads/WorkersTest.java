@@ -10,13 +10,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 import org.junit.jupiter.api.Test;
 
 final class WorkersTest {
 
     @Test
     void tasksInTheApplicationDoNotCount_andTheLimitHoldsWhenTheyReturn() throws Exception {
-        Workers workers = new Workers("test", 2, ThreadFailure.UNOWNED);
+        Workers workers = new Workers("test", 2, new ThreadFailure("the test", "Run it again"));
         CompletableFuture<Void> mayReturn = new CompletableFuture<>();
         CountDownLatch blocked = new CountDownLatch(50);
         AtomicInteger running = new AtomicInteger();
@@ -46,7 +48,7 @@ final class WorkersTest {
 
     @Test
     void aClosedPoolStillRunsTasks() throws Exception {
-        Workers workers = Workers.unlimited("test", ThreadFailure.UNOWNED);
+        Workers workers = Workers.unlimited("test", new ThreadFailure("the test", "Run it again"));
         workers.close();
         assertEquals(
                 "test",

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import static org.crdt4j.spaces.threads.Shortage.isCauseOf;
+import static org.crdt4j.threads.Shortage.isCauseOf;
 
 import java.time.Duration;
-import org.crdt4j.spaces.threads.Retry;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Retry;
+import org.crdt4j.threads.Workers;
 
 /**
  * A step of closing that a lack of heap must not leave half done. A connection that counts as closed drops what its browser sends, so that

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.spaces.store.QuietFollower;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 

@@ -9,8 +9,8 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.link.QueuedSession;
-import org.crdt4j.spaces.threads.Retry;
 import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.threads.Retry;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.jspecify.annotations.Nullable;
 

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.jspecify.annotations.Nullable;

@@ -16,7 +16,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedExpiringMap;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.store.AccessLog;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 
 /**
  * Keeps the requests in an expiring map of the replica. A key is a writer and its running number. So each key has one writer, and no clock

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import static org.crdt4j.spaces.threads.Shortage.isCauseOf;
+import static org.crdt4j.threads.Shortage.isCauseOf;
 
 import java.lang.System.Logger.Level;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.crdt4j.spaces.threads.ThreadFailure;
+import org.crdt4j.threads.ThreadFailure;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.jspecify.annotations.Nullable;
 

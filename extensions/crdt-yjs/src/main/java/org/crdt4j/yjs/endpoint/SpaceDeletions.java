@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import static org.crdt4j.spaces.threads.Shortage.isCauseOf;
+import static org.crdt4j.threads.Shortage.isCauseOf;
 
 import java.lang.System.Logger.Level;
 import org.crdt4j.annotation.InternalApi;

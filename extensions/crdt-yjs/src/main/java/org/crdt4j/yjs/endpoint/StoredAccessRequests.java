@@ -16,7 +16,7 @@ import org.crdt4j.spaces.store.AccessLog;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.threads.LogLimit;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Workers;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
 

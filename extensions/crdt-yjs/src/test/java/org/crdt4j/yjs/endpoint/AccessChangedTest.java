@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.spaces.store.MemoryStore;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

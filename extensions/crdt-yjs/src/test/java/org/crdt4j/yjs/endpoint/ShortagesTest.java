@@ -14,7 +14,7 @@ import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.store.MemoryStore;
-import org.crdt4j.spaces.threads.ThreadStarts;
+import org.crdt4j.threads.ThreadStarts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.spaces.threads.Shortage;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.Shortage;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.ThreadStarts;
-import org.crdt4j.spaces.threads.Workers;
 import org.crdt4j.testing.Await;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.ThreadStarts;
+import org.crdt4j.threads.Workers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

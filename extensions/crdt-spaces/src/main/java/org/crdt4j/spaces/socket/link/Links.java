@@ -15,8 +15,8 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.spaces.memory.HeapBudget;
 import org.crdt4j.spaces.memory.UploadShares;
 import org.crdt4j.spaces.socket.SocketEndpoint;
-import org.crdt4j.spaces.threads.ThreadFailure;
-import org.crdt4j.spaces.threads.Workers;
+import org.crdt4j.threads.ThreadFailure;
+import org.crdt4j.threads.Workers;
 import org.jspecify.annotations.Nullable;
 
 /** The open WebSockets of one endpoint, with the timer and the memory that they share. Thread-safe. */

@@ -9,7 +9,7 @@ import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.threads.Shortage;
+import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /** The receiving side of a link. It assembles messages, and makes all calls of the session. Thread-safe; its queue owns the state. */

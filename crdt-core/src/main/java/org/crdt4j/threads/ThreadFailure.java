@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.threads;
+package org.crdt4j.threads;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.platform.Logger;
 import org.crdt4j.platform.Logger.Level;
@@ -10,21 +13,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the method {@code threadFailure()} of a part returns: the first failure after which the part cannot be sure that it works. Recording needs
- * no heap and never throws, and a line that cannot be logged now is logged later. Thread-safe.
+ * no heap and never throws, and a line that cannot be logged now is logged later. Each distinct later error is logged once. Thread-safe.
  */
 public final class ThreadFailure {
 
     private static final Logger LOGGER = Logger.named("org.crdt4j.spaces");
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MOST_KNOWN_ERRORS = 256;
 
     /** Takes the failures of work that belongs to no part. They are only logged. */
-    static final ThreadFailure UNOWNED = new ThreadFailure("crdt4j", "Restart the process");
+    static final ThreadFailure UNOWNED = new ThreadFailure(Logger.named("org.crdt4j"), "crdt4j", "Restart the process");
 
     private final Logger logger;
     private final String part;
     private final String remedy;
     private final Retry logFirst = new Retry(this::logFirst);
     private final Retry logShortage = new Retry(this::logShortage);
+    private final Set<String> knownErrors = ConcurrentHashMap.newKeySet();
+    private volatile boolean hasIncident;
 
     /* The work is written before its failure. */
     private volatile String firstWork = "";
@@ -58,6 +64,15 @@ public final class ThreadFailure {
         return failure == null ? Optional.empty() : Optional.of(firstWork + " failed with " + failure);
     }
 
+    /** Returns whether a failure of any kind was noted since the previous call. One thread may ask this, and then repair what is left undone. */
+    public boolean takeIncident() {
+        if (!hasIncident) {
+            return false;
+        }
+        hasIncident = false;
+        return true;
+    }
+
     /**
      * Reports a failure that may have left bookkeeping half done.
      *
@@ -72,8 +87,11 @@ public final class ThreadFailure {
                 first = failure;
             }
         }
+        hasIncident = true;
         if (isFirst) {
             attempt(logFirst);
+        } else if (failure != first) {
+            logFailed(work, failure);
         }
     }
 
@@ -82,6 +100,7 @@ public final class ThreadFailure {
      * {@link Error} is reported, and an exception is logged.
      */
     public void survived(String work, Throwable failure) {
+        hasIncident = true;
         if (Shortage.isCauseOf(failure)) {
             if (admitsShortage(work, failure)) {
                 attempt(logShortage);
@@ -95,10 +114,10 @@ public final class ThreadFailure {
 
     /** Notes what has ended a task that nobody repeats or repairs. An {@link Error} or a shortage is reported, and an exception is logged. */
     public void escaped(String work, Throwable failure) {
-        if (first == null && (failure instanceof Error || Shortage.isCauseOf(failure))) {
+        if (Shortage.isCauseOf(failure)) {
             report(work, failure);
         } else {
-            logFailed(work, failure);
+            survived(work, failure);
         }
     }
 
@@ -123,15 +142,26 @@ public final class ThreadFailure {
 
     private void logFailed(String work, Throwable failure) {
         try {
-            logger.log(Level.ERROR, part + ": " + work + " has failed", failure);
+            if (!(failure instanceof Error) || isNew(failure)) {
+                logger.log(Level.ERROR, part + ": " + work + " has failed", failure);
+            }
         } catch (Throwable unlogged) {
             // The heap may be full.
         }
     }
 
+    /* Errors are distinct if their classes, their messages or the places that have thrown them differ. */
+    private boolean isNew(Throwable error) {
+        if (knownErrors.size() >= MOST_KNOWN_ERRORS) {
+            knownErrors.clear();
+        }
+        return knownErrors.add(error + " at " + Arrays.hashCode(error.getStackTrace()));
+    }
+
     private void logFirst() {
         Throwable failure = first;
         if (failure != null) {
+            boolean unused = isNew(failure);
             logger.log(
                     Level.ERROR,
                     part + ": " + firstWork + " has failed, and may have left work half done. The other work goes on,"

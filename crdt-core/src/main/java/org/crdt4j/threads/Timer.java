@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.threads;
+package org.crdt4j.threads;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.TreeSet;
@@ -60,6 +60,10 @@ final class Timer implements Runnable {
         if (--openPools == 0) {
             LockSupport.unpark(thread);
         }
+    }
+
+    synchronized boolean hasOpenPools() {
+        return openPools > 0;
     }
 
     /** Adds a task that is not waiting here, or throws and changes nothing. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.threads;
+package org.crdt4j.threads;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.threads;
+package org.crdt4j.threads;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
@@ -14,26 +14,36 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.crdt4j.platform.VirtualMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of daemon threads in which no task waits for code of the application. It is the one way in which the extensions start threads, and delay
- * or repeat tasks. Its own bookkeeping needs no heap, and a thread that cannot be started is tried again. Thread-safe.
+ * A pool of daemon threads in which no task waits for code of the application. It is the one way in which all modules start threads, and delay
+ * or repeat tasks. Its own bookkeeping needs no heap, and a thread that cannot be started is tried again after a growing pause. Thread-safe.
  *
- * <p>The limit bounds the tasks that run at once, and so the load on the store. A task does not count while it is in {@link ApplicationCode}.
+ * <p>The limit bounds the tasks that run at once, and so the load on the store. A task does not count while it is {@linkplain #outsideTheLimit in code of the application}.
  * Whenever a task waits and the limit allows it, one thread is on its way to the queue. That thread calls the next one before it begins its
- * task. A burst of short tasks therefore needs few threads, and each task that blocks keeps one.
+ * task. A burst of short tasks therefore needs few threads, and each task that blocks keeps one. Only a pool {@linkplain #forFutures for futures} lets slow tasks share threads.
  */
 public final class Workers implements Executor {
 
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /* It is never closed, so its threads must not linger after the last part has been closed. */
+    /* enough to keep a usual pool of database connections busy */
+    private static final int PROMPT_THREADS_FOR_FUTURES = 32;
+
+    /* It is never closed. It keeps one idle thread while any pool is open, and the others must not linger. */
     private static final Workers SHARED =
-            new Workers("crdt4j-delays", Integer.MAX_VALUE, ThreadFailure.UNOWNED, TimeUnit.SECONDS.toNanos(1));
+            onDemand("crdt4j-delays", Integer.MAX_VALUE, ThreadFailure.UNOWNED, Duration.ofSeconds(1), null);
+
+    private enum Kind {
+        ON_DEMAND,
+        WITH_TIMER,
+        FOR_FUTURES
+    }
 
     final ThreadFailure failure;
 
@@ -41,12 +51,16 @@ public final class Workers implements Executor {
     private final String anyTask;
     private final String anyStart;
     private final int limit;
+    private final Kind kind;
     private final long keepAliveNanos;
+    private final @Nullable Consumer<Runnable> starter;
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
     private final Retry cancelScheduled = new Retry(() -> scheduled().forEach(Scheduled::cancel));
-    private final Retry startAgain = new Retry(() -> startThreadIf(callThreadAgain()));
+    private final Retry startAgain = new Retry(this::callThreadAgain);
+    private final Runnable standIn = new StandIn();
+    private final Retry borrowThread = new Retry(() -> shared().execute(standIn));
 
-    /* A monitor, since a ReentrantLock needs heap to wait. It has no rank: any thread may take it, and nothing is called under it. */
+    /* A monitor, since a ReentrantLock needs heap to wait. It has no rank: any thread may take it, and no task runs under it. */
     private final Object lock = new Object();
 
     /* An ArrayDeque that lacks the heap to grow loses all its elements. */
@@ -60,6 +74,9 @@ public final class Workers implements Executor {
 
     @GuardedBy("lock")
     private final Set<Scheduled> endingWithPool = new HashSet<>();
+
+    @GuardedBy("lock")
+    private final Growth growth;
 
     @GuardedBy("lock")
     private int threads;
@@ -78,6 +95,12 @@ public final class Workers implements Executor {
     @GuardedBy("lock")
     private boolean isThreadOnItsWay;
 
+    @GuardedBy("lock")
+    private boolean hasStandIn;
+
+    /* Whether the timer has been asked to call a thread that could not come at once. It is written under the lock. */
+    private volatile boolean isCallPutOff;
+
     /* It is written under the lock. */
     private volatile boolean isClosed;
 
@@ -90,22 +113,56 @@ public final class Workers implements Executor {
      * @throws OutOfMemoryError if no other pool is open, and the shared timer cannot be started
      */
     public Workers(String name, int limit, ThreadFailure failure) {
-        this(name, limit, failure, KEEP_ALIVE_NANOS);
-        Timer.SHARED.poolOpened();
+        this(name, limit, failure, Kind.WITH_TIMER, KEEP_ALIVE_NANOS, null);
     }
 
-    private Workers(String name, int limit, ThreadFailure failure, long keepAliveNanos) {
+    private Workers(
+            String name,
+            int limit,
+            ThreadFailure failure,
+            Kind kind,
+            long keepAliveNanos,
+            @Nullable Consumer<Runnable> starter) {
         this.name = name;
         this.limit = limit;
         this.failure = failure;
+        this.kind = kind;
         this.keepAliveNanos = keepAliveNanos;
+        this.starter = starter;
+        growth = new Growth(
+                kind == Kind.FOR_FUTURES ? PROMPT_THREADS_FOR_FUTURES : Integer.MAX_VALUE, System.nanoTime());
         anyTask = "a task of " + name;
         anyStart = "starting a thread " + name;
+        if (kind != Kind.ON_DEMAND) {
+            Timer.SHARED.poolOpened();
+        }
     }
 
     /** Returns a pool without a limit, for tasks that consist of code of the application. */
     public static Workers unlimited(String name, ThreadFailure failure) {
         return new Workers(name, Integer.MAX_VALUE, failure);
+    }
+
+    /**
+     * Returns a pool that completes futures, and so runs the stages of the application, of which there can be any number. Beyond 32 threads it
+     * grows only while no task ends. If no thread can be started, it borrows the one that the {@linkplain #shared shared pool} keeps.
+     */
+    public static Workers forFutures(String name, ThreadFailure failure) {
+        Workers pool = new Workers(name, Integer.MAX_VALUE, failure, Kind.FOR_FUTURES, KEEP_ALIVE_NANOS, null);
+        pool.borrowThread.run(); // that thread has to exist before a shortage
+        return pool;
+    }
+
+    /**
+     * Returns a pool that need not be closed, because it does not keep the timer running. Unless another pool does that, its owner has to call
+     * {@link #resume} from time to time.
+     *
+     * @param keepAlive how long an idle thread waits for a task
+     * @param starter runs its argument on a new thread, or throws; null for daemon threads with the name of the pool
+     */
+    public static Workers onDemand(
+            String name, int limit, ThreadFailure failure, Duration keepAlive, @Nullable Consumer<Runnable> starter) {
+        return new Workers(name, limit, failure, Kind.ON_DEMAND, keepAlive.toNanos(), starter);
     }
 
     /** Returns the pool for the delays and timeouts of code that has no pool. It has no limit, only logs failures, and must not be closed. */
@@ -129,20 +186,31 @@ public final class Workers implements Executor {
 
     /** Like {@link #execute}, for work that starts afresh the next time. What it throws is {@linkplain ThreadFailure#survived survived}. */
     public void executeAfresh(Runnable task) {
-        execute(
-                task instanceof Resumable
-                        ? task
-                        : new Resumable() {
-                            @Override
-                            public void run() {
-                                task.run();
-                            }
+        execute(task instanceof Resumable ? task : afresh(anyTask, task));
+    }
 
-                            @Override
-                            public void failed(Throwable thrown) {
-                                taskFailed(thrown, true);
-                            }
-                        });
+    private Resumable afresh(String work, Runnable task) {
+        return new Resumable() {
+            @Override
+            public void run() {
+                task.run();
+            }
+
+            @Override
+            public void failed(Throwable thrown) {
+                failure.survived(work, thrown);
+            }
+        };
+    }
+
+    /** Like {@link #executeAfresh}, on a new thread and outside the limit. If no thread can be started, this throws, and the task does not run. */
+    public void start(String work, Runnable task) {
+        launch(new Worker(afresh(work, task)));
+    }
+
+    /** Like {@link #loop}, on a thread of {@link #start}. */
+    public void startLoop(String work, Runnable loop) {
+        start(work, looping(work, loop));
     }
 
     /**
@@ -150,7 +218,11 @@ public final class Workers implements Executor {
      * Closing the pool does not end it, but from then on only a shortage leads to another call.
      */
     public void loop(String work, Runnable loop) {
-        execute(() -> {
+        execute(looping(work, loop));
+    }
+
+    private Runnable looping(String work, Runnable loop) {
+        return () -> {
             for (int failures = 0; ; failures++) {
                 long start = System.nanoTime();
                 try {
@@ -168,7 +240,7 @@ public final class Workers implements Executor {
                 boolean unused = Thread.interrupted(); // it would end the pause at once
                 Shortage.pause(failures);
             }
-        });
+        };
     }
 
     /** Runs a task again and again, with a pause before each run, until the pool is closed. What it throws is {@linkplain ThreadFailure#survived survived}. */
@@ -255,20 +327,67 @@ public final class Workers implements Executor {
         if (isThreadOnItsWay || !mayBeginTask()) {
             return false;
         }
-        isThreadOnItsWay = true;
-        if (idle.isEmpty()) {
+        if (!idle.isEmpty()) {
+            isThreadOnItsWay = true;
+            Worker sleeper = idle.remove(idle.size() - 1);
+            sleeper.isCalled = true;
+            LockSupport.unpark(sleeper.thread);
+            return false;
+        } else if (growth.admits(threads, System.nanoTime())) {
+            isThreadOnItsWay = true;
             threads++;
             return true;
         }
-        Worker sleeper = idle.remove(idle.size() - 1);
-        sleeper.isCalled = true;
-        LockSupport.unpark(sleeper);
+        putOffCall();
         return false;
     }
 
-    private boolean callThreadAgain() {
+    /* The shared pool and the timer never take the lock of another pool under their own. */
+    @GuardedBy("lock")
+    private void putOffCall() {
+        if (!isCallPutOff) {
+            isCallPutOff = true;
+            startAgain.later();
+        }
+        if (kind == Kind.FOR_FUTURES && !hasStandIn && growth.isPaused(System.nanoTime())) {
+            hasStandIn = true;
+            borrowThread.run();
+        }
+    }
+
+    private void callThreadAgain() {
         synchronized (lock) {
-            return callThread();
+            isCallPutOff = false;
+        }
+        callThreadNow();
+    }
+
+    private void callThreadNow() {
+        boolean needsNewThread;
+        synchronized (lock) {
+            needsNewThread = callThread();
+        }
+        startThreadIf(needsNewThread);
+    }
+
+    /** Starts a thread that could not be started before, if a task still waits and the pause is over. */
+    public void resume() {
+        if (isCallPutOff) {
+            callThreadNow();
+        }
+    }
+
+    /** Returns whether no thread is idle, and the start of one has just failed. */
+    public boolean lacksThreads() {
+        synchronized (lock) {
+            return idle.isEmpty() && growth.isPaused(System.nanoTime());
+        }
+    }
+
+    /** Returns the number of tasks that have not begun. */
+    public int waitingTasks() {
+        synchronized (lock) {
+            return tasks.size();
         }
     }
 
@@ -280,17 +399,31 @@ public final class Workers implements Executor {
     private void startThreadIf(boolean isNeeded) {
         try {
             if (isNeeded) {
-                ThreadStarts.start(
-                        VirtualMachine.isAndroid() ? new Worker() : new Worker(/* inheritsThreadLocals= */ false),
-                        loader);
+                launch(new Worker(null));
             }
         } catch (Throwable noThread) {
+            boolean isFirst;
             synchronized (lock) {
                 isThreadOnItsWay = false;
                 threadEnded();
+                isFirst = growth.startFailed(System.nanoTime());
+                putOffCall();
             }
-            startAgain.later();
-            failure.survived(anyStart, noThread);
+            if (isFirst) {
+                failure.survived(anyStart, noThread);
+            }
+        }
+    }
+
+    private void launch(Worker worker) {
+        if (starter != null) {
+            starter.accept(worker);
+        } else {
+            ThreadStarts.start(
+                    VirtualMachine.isAndroid()
+                            ? new OwnThread(worker, name)
+                            : new OwnThread(worker, name, /* inheritsThreadLocals= */ false),
+                    loader);
         }
     }
 
@@ -302,8 +435,11 @@ public final class Workers implements Executor {
         }
     }
 
-    static <R> R outsideTheLimit(Supplier<R> code) {
-        return Thread.currentThread() instanceof Worker worker && worker.counts ? worker.uncounted(code) : code.get();
+    /** Calls code that may block for any length of time. Meanwhile the current task does not count towards the limit of its pool. */
+    public static <R> R outsideTheLimit(Supplier<R> code) {
+        return Thread.currentThread() instanceof OwnThread own && own.worker.counts
+                ? own.worker.uncounted(code)
+                : code.get();
     }
 
     /**
@@ -311,7 +447,8 @@ public final class Workers implements Executor {
      * of the application on another thread. The action does nothing once the task has ended.
      */
     public static Runnable exemptionOfCurrentTask() {
-        if (Thread.currentThread() instanceof Worker worker) {
+        if (Thread.currentThread() instanceof OwnThread own) {
+            Worker worker = own.worker;
             long task = worker.taskNumber;
             return () -> worker.exempt(task);
         }
@@ -328,12 +465,24 @@ public final class Workers implements Executor {
                 return;
             }
             isClosed = true;
-            for (int index = 0; index < idle.size(); index++) {
-                LockSupport.unpark(idle.get(index));
+        }
+        endIdleThreads();
+        if (kind != Kind.ON_DEMAND) {
+            Timer.SHARED.poolClosed();
+            if (!Timer.SHARED.hasOpenPools()) {
+                SHARED.endIdleThreads();
             }
         }
-        Timer.SHARED.poolClosed();
         cancelScheduled.run();
+    }
+
+    private void endIdleThreads() {
+        synchronized (lock) {
+            for (int index = 0; index < idle.size(); index++) {
+                idle.get(index).isDismissed = true;
+                LockSupport.unpark(idle.get(index).thread);
+            }
+        }
     }
 
     /** Returns whether {@link #close} has been called. */
@@ -360,10 +509,57 @@ public final class Workers implements Executor {
         }
     }
 
-    private final class Worker extends Thread {
+    /* Runs the waiting tasks on a thread of the shared pool. */
+    private final class StandIn implements Resumable {
+
+        @Override
+        public void run() {
+            for (Runnable task = next(); task != null; task = next()) {
+                task.run();
+            }
+        }
+
+        private @Nullable Runnable next() {
+            synchronized (lock) {
+                hasStandIn = !tasks.isEmpty() && growth.hasLastStartFailed();
+                return hasStandIn ? tasks.remove() : null;
+            }
+        }
+
+        @Override
+        public void failed(Throwable thrown) {
+            taskFailed(thrown, false);
+            borrowThread.run();
+        }
+    }
+
+    /* A thread-local variable would need heap to find the worker of a thread. */
+    private static final class OwnThread extends Thread {
+
+        final Worker worker;
+
+        OwnThread(Worker worker, String name) {
+            super(worker, name);
+            this.worker = worker;
+        }
+
+        OwnThread(Worker worker, String name, boolean inheritsThreadLocals) {
+            super(null, worker, name, 0, inheritsThreadLocals);
+            this.worker = worker;
+        }
+    }
+
+    private final class Worker implements Runnable {
+
+        /* It is set before this worker first takes the lock. */
+        @Nullable
+        Thread thread;
+
+        /* Whether this idle thread is to end before its time. It is written under the lock. */
+        volatile boolean isDismissed;
 
         /* Whether this is the thread that is on its way. It is written under the lock. */
-        volatile boolean isCalled = true;
+        volatile boolean isCalled;
 
         /* Whether this thread is among the running ones. It is written under the lock. */
         volatile boolean counts;
@@ -371,15 +567,16 @@ public final class Workers implements Executor {
         /* Only this thread writes it, under the lock. */
         long taskNumber;
 
+        private long endedTasks;
+        private int roundOfTask;
+
         @Nullable
         Runnable current;
 
-        Worker() {
-            super(name);
-        }
-
-        Worker(boolean inheritsThreadLocals) {
-            super(null, null, name, 0, inheritsThreadLocals);
+        /* Without a first task, the pool has called this worker and counts its thread already. */
+        Worker(@Nullable Runnable first) {
+            current = first;
+            isCalled = first == null;
         }
 
         Workers pool() {
@@ -388,6 +585,11 @@ public final class Workers implements Executor {
 
         @Override
         public void run() {
+            thread = Thread.currentThread();
+            synchronized (lock) {
+                threads += isCalled ? 0 : 1;
+                growth.threadStarted();
+            }
             while (true) {
                 try {
                     runTasks();
@@ -399,6 +601,10 @@ public final class Workers implements Executor {
         }
 
         private void runTasks() {
+            if (current != null) {
+                current.run();
+                current = null;
+            }
             do {
                 boolean unused = Thread.interrupted(); // an interruption was meant for the last task
             } while (runNext());
@@ -423,13 +629,19 @@ public final class Workers implements Executor {
             Runnable task = null;
             boolean needsNewThread = false;
             synchronized (lock) {
+                if (kind == Kind.FOR_FUTURES && taskNumber > endedTasks) {
+                    endedTasks = taskNumber;
+                    growth.taskEnded(roundOfTask, System.nanoTime());
+                }
                 stopCounting();
+                isDismissed = false;
                 isThreadOnItsWay &= !isCalled;
                 isCalled = false;
                 if (mayBeginTask()) {
                     running++;
                     counts = true;
                     taskNumber++;
+                    roundOfTask = growth.round();
                     task = tasks.remove();
                     needsNewThread = callThread();
                 } else if (!becomeIdle()) {
@@ -480,7 +692,7 @@ public final class Workers implements Executor {
         private boolean awaitCall() {
             long end = System.nanoTime() + keepAliveNanos;
             for (long left = keepAliveNanos;
-                    !isCalled && !isClosed && !isInterrupted() && left > 0;
+                    !isCalled && !isDismissed && !Thread.currentThread().isInterrupted() && left > 0;
                     left = end - System.nanoTime()) {
                 LockSupport.parkNanos(left);
             }
@@ -488,11 +700,14 @@ public final class Workers implements Executor {
                 return true;
             }
             synchronized (lock) {
+                boolean isKept = Workers.this == SHARED && idle.size() == 1 && Timer.SHARED.hasOpenPools();
                 if (!isCalled) {
                     idle.remove(this);
-                    threadEnded();
+                    if (!isKept) {
+                        threadEnded();
+                    }
                 }
-                return isCalled;
+                return isCalled || isKept;
             }
         }
 
@@ -537,21 +752,21 @@ public final class Workers implements Executor {
                 counts = true;
             }
             if (wasInterrupted) {
-                interrupt();
+                Thread.currentThread().interrupt();
             }
         }
     }
 
     /** Returns the pool that is an executor, or else the one of the current thread, or else the shared one. */
-    static Workers nearest(@Nullable Executor executor) {
+    public static Workers nearest(@Nullable Executor executor) {
         if (executor instanceof Workers pool) {
             return pool;
         }
-        return Thread.currentThread() instanceof Worker worker ? worker.pool() : SHARED;
+        return Thread.currentThread() instanceof OwnThread own ? own.worker.pool() : SHARED;
     }
 
     /** Notes what has ended a task, and whether its owner repairs the consequences. */
-    void taskFailed(Throwable thrown, boolean isRepaired) {
+    public void taskFailed(Throwable thrown, boolean isRepaired) {
         if (isRepaired) {
             failure.survived(anyTask, thrown);
         } else {
