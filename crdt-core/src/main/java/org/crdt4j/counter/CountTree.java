@@ -29,6 +29,8 @@ sealed interface CountTree {
 
     ReplicaId origin(int index);
 
+    Entry entry(int index);
+
     /** Returns a number of an entry. */
     long get(int index, int position);
 
@@ -51,6 +53,11 @@ sealed interface CountTree {
         @Override
         public ReplicaId origin(int index) {
             return table.origin(index);
+        }
+
+        @Override
+        public Entry entry(int index) {
+            return table.entry(index);
         }
 
         @Override
@@ -121,6 +128,11 @@ sealed interface CountTree {
         @Override
         public ReplicaId origin(int index) {
             return index < split ? lower.origin(index) : upper.origin(index - split);
+        }
+
+        @Override
+        public Entry entry(int index) {
+            return index < split ? lower.entry(index) : upper.entry(index - split);
         }
 
         @Override
