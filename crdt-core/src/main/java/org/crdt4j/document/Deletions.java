@@ -42,9 +42,15 @@ final class Deletions {
         return !root.hasWrittenField() && !root.frozenStore().containsKey(NOT_DELETED);
     }
 
+    /** Returns whether a deletion may have left the fields. That is not so if only the written ones were removed, and the others have their dots. */
+    static boolean mayBeRemainder(Document root) {
+        return !root.hasWrittenField()
+                && (isPossible(root) || !root.keys().stream().allMatch(root::hasDot));
+    }
+
     /** Returns whether a deletion beside the replacement of some registers would leave a part of a record. */
     static boolean leavesPart(Document root, Predicate<String> isReplaced) {
-        return root.hasWrittenField() && keepsRegister(root, isReplaced);
+        return !mayBeRemainder(root) && keepsRegister(root, isReplaced);
     }
 
     /** Returns whether a register with a value is not among those that an edit replaces. */

@@ -104,6 +104,30 @@ final class RecordMarkTest extends TwoWriters {
         assertStaysDeletedBeside(edit);
     }
 
+    /** The record is written into a document that has another field, so only that field is a written one. */
+    private void bothHaveARecordWithoutWrittenFields() {
+        ann.update(document -> document.at("draft").assign(true));
+        ann.write(GULL);
+        ann.update(document -> document.at("draft").remove());
+        exchange();
+    }
+
+    @Test
+    void editAfterTheRemovalOfTheFirstField_writesNoOtherRegister() {
+        bothHaveARecordWithoutWrittenFields();
+        ann.write(new Boat("Tern", "Cork", null, Set.of(), 0, List.of()));
+        bob.write(new Boat("Gull", "Vigo", null, Set.of(), 0, List.of()));
+
+        assertAgreeOn(new Boat("Tern", "Vigo", null, Set.of(), 0, List.of()));
+    }
+
+    @ParameterizedTest
+    @MethodSource({"editsByClass", "editsWithoutAClass"})
+    void deletion_winsAfterTheRemovalOfTheFirstField(Consumer<ReplicatedDocument> edit) {
+        bothHaveARecordWithoutWrittenFields();
+        assertStaysDeletedBeside(edit);
+    }
+
     @Test
     void concurrentNullsInADocumentWithoutTheMark_areNoDeletion() {
         ann.write(Map.of("name", "Gull", "port", "Cork"));
