@@ -2,8 +2,11 @@
 package org.crdt4j.released;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +19,9 @@ final class RandomStory {
 
     /* Reservations show their timestamps, whose logical part counts how often the library has read its clock. */
     private static final Pattern TIMESTAMP = Pattern.compile("\\(\\d{18}\\)");
+
+    /* Their IDs have event numbers, which also count what the writer has done to other objects. */
+    private static final Pattern RESERVATION = Pattern.compile("\\((\\(\\d+ \\d+\\)) (\\d+)\\)(?= \\(time\\))");
 
     private RandomStory() {}
 
@@ -44,7 +50,23 @@ final class RandomStory {
         }
         return subjects.values(all[0]).entrySet().stream()
                 .map(object -> object.getKey() + " = "
-                        + TIMESTAMP.matcher(object.getValue()).replaceAll("(time)"))
+                        + withRanks(TIMESTAMP.matcher(object.getValue()).replaceAll("(time)")))
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** Replaces the event number of each reservation by its rank among those of its writer. */
+    private static String withRanks(String value) {
+        Map<String, TreeSet<Long>> numbers = new HashMap<>();
+        RESERVATION
+                .matcher(value)
+                .results()
+                .forEach(id -> numbers.computeIfAbsent(id.group(1), writer -> new TreeSet<>())
+                        .add(Long.valueOf(id.group(2))));
+        return RESERVATION
+                .matcher(value)
+                .replaceAll(id -> "(" + id.group(1) + " "
+                        + numbers.get(id.group(1))
+                                .headSet(Long.valueOf(id.group(2)))
+                                .size() + ")");
     }
 }

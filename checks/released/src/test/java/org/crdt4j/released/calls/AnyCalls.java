@@ -31,6 +31,9 @@ public interface AnyCalls {
     /** The versions of both replicas, which reveal a write that changes no value. */
     String VERSIONS = "versions";
 
+    /** How many messages the replicas have pushed so far. The later choices of a history depend on that number. */
+    String PUSHES = "pushes";
+
     /** How often the library has called each method of a bean, except for the methods of {@code Object}. */
     String GETTERS = "getters";
 

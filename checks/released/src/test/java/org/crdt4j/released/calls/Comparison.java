@@ -24,8 +24,8 @@ import org.objectweb.asm.Opcodes;
 /** Runs the same random calls on two versions, and judges their differences. */
 public final class Comparison {
     /* A difference in one of these usually causes differences in the later ones, and in later steps. So it ends its history. */
-    private static final List<String> OUTCOMES =
-            List.of(AnyCalls.VALUES, AnyCalls.RESULT, AnyCalls.CALLBACKS, AnyCalls.VERSIONS, AnyCalls.CALL);
+    private static final List<String> OUTCOMES = List.of(
+            AnyCalls.VALUES, AnyCalls.RESULT, AnyCalls.CALLBACKS, AnyCalls.VERSIONS, AnyCalls.PUSHES, AnyCalls.CALL);
 
     /* The rules of these subjects have the most cases, so they get a multiple of the seeds. */
     private static final Map<String, Integer> WEIGHTS = Map.of(
@@ -89,7 +89,7 @@ public final class Comparison {
         if (!subject.startsWith(AnyCalls.VARIED)) {
             return WEIGHTS.getOrDefault(subject, 1);
         }
-        if (subject.matches(".*(record|Tree|Stock|xpiringMap)")) {
+        if (subject.matches(".*(record|Tree|Stock|xpiringMap|plain LastWriterWinsMap)")) {
             return 6;
         }
         return subject.matches(VariedDice.SINGLE_VALUES + "|.* (handle Op|column ).*") ? 1 : 2;
@@ -97,8 +97,23 @@ public final class Comparison {
 
     private static List<Difference> inHistory(
             String subject, int seed, List<Map<String, String>> older, List<Map<String, String>> newer) {
+        List<Difference> found = fromStep(0, subject, seed, older, newer);
+        Difference last = found.isEmpty() ? null : found.get(found.size() - 1);
+        if (last != null && MarkedRecords.haveOtherNumbers(last)) {
+            found.addAll(fromStep(
+                    last.steps().size() - 1,
+                    subject,
+                    seed,
+                    MarkedRecords.withoutNumbers(older),
+                    MarkedRecords.withoutNumbers(newer)));
+        }
+        return found;
+    }
+
+    private static List<Difference> fromStep(
+            int first, String subject, int seed, List<Map<String, String>> older, List<Map<String, String>> newer) {
         List<Difference> found = new ArrayList<>();
-        for (int step = 0; step < older.size(); step++) {
+        for (int step = first; step < older.size(); step++) {
             Map<String, String> was = older.get(step);
             Map<String, String> is = newer.get(step);
             if (!was.equals(is)) {

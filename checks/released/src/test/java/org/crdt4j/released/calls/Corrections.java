@@ -18,8 +18,11 @@ public final class Corrections {
             Map.entry("an operation outside of update", Corrections::operationOutsideOfUpdateIsRefused),
             Map.entry("an operation with a future time", TimeCorrections::operationFromTheFutureIsRefused),
             Map.entry("the stored time of a write", TimeCorrections::storedTimeHasMicroseconds),
-            Map.entry("two writes in one millisecond", TimeCorrections::putWinsByItsMicroseconds),
+            Map.entry("two writes in one millisecond", TimeCorrections::microsecondsDecide),
             Map.entry("the mark of a record", MarkedRecords::haveOtherNumbers),
+            Map.entry("an empty field after an edit", GuessedWitnesses::leaveNoEmptyField),
+            Map.entry("an edit beside a deletion", GuessedWitnesses::leaveNoHalfRecord),
+            Map.entry("a peer's time beyond maxSkew", TimeCorrections::writeOfPeerIsAccepted),
             Map.entry("one note for an expiry", Corrections::expiryMakesFewerEvents));
 
     private static final Set<String> NO_CONTENT = Set.of("{}", "[]", "\"\"", "false", "0 as Long");
@@ -60,11 +63,15 @@ public final class Corrections {
     }
 
     private static boolean expiryMakesFewerEvents(Difference it) {
+        if (!it.steps().get(0).get(AnyCalls.CALLBACKS).contains(StoredPair.EXPIRES)
+                || !it.of(AnyCalls.CALL).matches("at \\d; (maintain|send)")) {
+            return false;
+        } else if (it.aspect().equals(AnyCalls.PUSHES)) { // a history of records is compared without its event numbers
+            return it.is().matches("\\d+") && Integer.parseInt(it.is()) < Integer.parseInt(it.was());
+        }
         List<Long> was = numbersIn(it.was());
         List<Long> is = numbersIn(it.is());
         return List.of(AnyCalls.VERSIONS, AnyCalls.CALLBACKS).contains(it.aspect())
-                && it.steps().get(0).get(AnyCalls.CALLBACKS).contains(StoredPair.EXPIRES)
-                && it.of(AnyCalls.CALL).matches("at \\d; (maintain|send)")
                 && EVENT_NUMBER
                         .matcher(it.is())
                         .replaceAll("")

@@ -29,6 +29,11 @@ interface Pair extends AutoCloseable {
 
     Object version(int side);
 
+    /** Returns how many messages both sides have pushed, if this kind of pair delivers them. */
+    default int pushed() {
+        return 0;
+    }
+
     /** Gives a side the changes of the other one. */
     void mergeInto(int side);
 

@@ -41,6 +41,7 @@ final class StoredPair implements Pair {
     private final Replica[] replicas = new Replica[2];
     private final Object[] handles = new Object[2];
     private int newcomers;
+    private int pushed;
 
     StoredPair(VariedDice dice, Function<ReplicaObjects, Object> lookup, List<String> callbacks) {
         this.dice = dice;
@@ -88,7 +89,10 @@ final class StoredPair implements Pair {
                 .open();
         replicas[side] = replica;
         handles[side] = lookup.apply(replica);
-        replica.onPush(pushes.get(side)::add);
+        replica.onPush(message -> {
+            pushes.get(side).add(message);
+            pushed++;
+        });
         for (int left = dice.hasListeners() ? dice.below(4) : 0; left > 0; left--) {
             String prefix = dice.oneOf(PREFIXES);
             replica.onChange(prefix, change -> callbacks.add("prefix" + Shown.of(List.of(prefix, change))));
@@ -103,6 +107,11 @@ final class StoredPair implements Pair {
     @Override
     public Object version(int side) {
         return replicas[side].version();
+    }
+
+    @Override
+    public int pushed() {
+        return pushed;
     }
 
     @Override

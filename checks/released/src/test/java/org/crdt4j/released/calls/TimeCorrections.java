@@ -33,6 +33,19 @@ final class TimeCorrections {
                         : Corrections.count(REFUSAL, it.is()) > Corrections.count(REFUSAL, it.was()));
     }
 
+    /* The second replica lags, so it refused a time that the first one had accepted. Now it shows what the first one has. */
+    static boolean writeOfPeerIsAccepted(Difference it) {
+        Instant limit = Instant.parse(it.of(AnyCalls.CLOCK)).plus(SURELY_ACCEPTED);
+        String sent = it.valuesBefore().split(" \\| ", -1)[0];
+        return it.aspect().equals(AnyCalls.VALUES)
+                && it.of(AnyCalls.CALL).equals("at 0; send")
+                && it.of(AnyCalls.RESULT).equals("throws org.crdt4j.error.LimitExceededException")
+                && it.steps().stream()
+                        .flatMap(step -> timesIn(step.get(AnyCalls.CALL)))
+                        .anyMatch(limit::isBefore)
+                && it.is().equals(sent + " | " + sent);
+    }
+
     /* Only the counters of times differ, as text or in saved bytes. */
     static boolean storedTimeHasMicroseconds(Difference it) {
         return it.subject().matches(STATE_BASED)
@@ -43,20 +56,33 @@ final class TimeCorrections {
                 && withoutCounters(it.is()).equals(withoutCounters(it.was()));
     }
 
-    /* The put had lost to a write that a replica made in the same millisecond. */
-    static boolean putWinsByItsMicroseconds(Difference it) {
+    static boolean microsecondsDecide(Difference it) {
         return it.subject().matches(STATE_BASED)
                 && it.aspect().equals(AnyCalls.VALUES)
-                && PUT.matcher(it.of(AnyCalls.CALL)).results().anyMatch(put -> {
-                    Instant time = Instant.parse(put.group(3));
-                    String entry = put.group(1) + "=" + put.group(2);
-                    return hasMicroseconds(time)
-                            && it.steps().stream()
-                                    .anyMatch(step -> Instant.parse(step.get(AnyCalls.CLOCK))
-                                                    .toEpochMilli()
-                                            == time.toEpochMilli())
-                            && Corrections.count(entry, it.is()) == Corrections.count(entry, it.was()) + 1;
-                });
+                && (putWinsByItsMicroseconds(it) || writeLosesToMicroseconds(it));
+    }
+
+    /* The write has a whole millisecond, and had replaced one with a later time in that millisecond. */
+    private static boolean writeLosesToMicroseconds(Difference it) {
+        List<Instant> passed = timesIn(it.of(AnyCalls.CALL)).toList();
+        return it.is().equals(it.valuesBefore())
+                && it.steps().stream()
+                        .flatMap(step -> timesIn(step.get(AnyCalls.CALL)))
+                        .anyMatch(
+                                time -> hasMicroseconds(time) && passed.contains(time.truncatedTo(ChronoUnit.MILLIS)));
+    }
+
+    /* The put had lost to a write that a replica made in the same millisecond. */
+    private static boolean putWinsByItsMicroseconds(Difference it) {
+        return PUT.matcher(it.of(AnyCalls.CALL)).results().anyMatch(put -> {
+            Instant time = Instant.parse(put.group(3));
+            String entry = put.group(1) + "=" + put.group(2);
+            return hasMicroseconds(time)
+                    && it.steps().stream()
+                            .anyMatch(step ->
+                                    Instant.parse(step.get(AnyCalls.CLOCK)).toEpochMilli() == time.toEpochMilli())
+                    && Corrections.count(entry, it.is()) == Corrections.count(entry, it.was()) + 1;
+        });
     }
 
     private static Stream<Instant> timesIn(String call) {

@@ -172,6 +172,7 @@ final class Walk {
                 AnyCalls.RESULT, result,
                 AnyCalls.CALLBACKS, String.join("; ", callbacks),
                 AnyCalls.VERSIONS, Shown.resultOf(() -> List.of(pair.version(0), pair.version(1))),
+                AnyCalls.PUSHES, String.valueOf(pair.pushed()),
                 AnyCalls.GETTERS, Bean.CALLS.toString());
         calls.clear();
         callbacks.clear();
