@@ -50,6 +50,11 @@ final class KeptValue extends WeakReference<Object> {
         return kept;
     }
 
+    /** Returns whether a result of {@link #valueOf} is the substitute. That lacks the transient references, so it must not be stored. */
+    static boolean isSubstitute(Object kept, Object value) {
+        return kept instanceof KeptValue weak && weak.copy == value;
+    }
+
     /** Returns the fingerprint of a value for which {@link #valueOf} gives null. */
     static long fingerprintOf(Object kept) {
         return ((KeptValue) kept).fingerprint;

@@ -99,8 +99,12 @@ public final class StoredCopies {
                 return super.replacementOf(value, isGeneral); // an original must not become a twin
             }
             boolean isUnchanged = known != null && Edits.ofTwins(classes).areSame(known, value);
-            if (known != null && isUnchanged && !(isGeneral && ContainerCopies.hasGeneralForm(value))) {
-                if (document != null && !isOfForm && pair != null && !pair.isRetired()) {
+            if (pair != null
+                    && known != null
+                    && isUnchanged
+                    && !KeptValue.isSubstitute(keptFor(pair), known)
+                    && !(isGeneral && ContainerCopies.hasGeneralForm(value))) {
+                if (document != null && !isOfForm && !pair.isRetired()) {
                     Twins.useWithItsParts(value, document.get(), classes);
                 }
                 return known;
@@ -115,11 +119,15 @@ public final class StoredCopies {
 
         /* A twin whose replica was closed starts again as a new value. */
         private @Nullable Object lastStoredFor(Pair pair) {
-            Object known = KeptValue.valueOf(pair.lastStoredIn(document == null ? null : document.get()));
+            Object known = KeptValue.valueOf(keptFor(pair));
             if (known == null && document != null) {
                 PairTable.ALL.remove(pair);
             }
             return known;
+        }
+
+        private Object keptFor(Pair pair) {
+            return pair.lastStoredIn(document == null ? null : document.get());
         }
 
         private void note(Object value, @Nullable Pair changed, Object keptCopy, Twins target) {

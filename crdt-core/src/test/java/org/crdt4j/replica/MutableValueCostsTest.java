@@ -2,6 +2,7 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.document.Document;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
@@ -161,6 +163,22 @@ final class MutableValueCostsTest {
 
             assertNull(first.get());
         }
+    }
+
+    @Test
+    void beanThatIsWrittenAgain_keepsItsTransientField_afterItsFirstCopyWasFreed() {
+        Document document = new Document();
+        Sensor first = new Sensor();
+        first.owner = first;
+        Sensor second = new Sensor();
+        second.value = 1;
+        document.write(new Probe(first));
+        document.write(new Probe(second));
+
+        System.gc();
+        document.write(new Probe(first));
+
+        assertNotNull(document.read(Probe.class).sensor().owner);
     }
 
     private static WeakReference<Sensor> writeSensorThatOwnsItself(ReplicatedDocument document) {
