@@ -174,6 +174,11 @@ public record EventWatch<D>(
         }
 
         @Override
+        public boolean equalsItsCopies(Object key) {
+            return in.equalsItsCopies(key);
+        }
+
+        @Override
         public Object readKey() {
             return measured(in.readKey());
         }
