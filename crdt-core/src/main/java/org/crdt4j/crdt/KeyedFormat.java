@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.crdt4j.internal.Collisions;
 import org.crdt4j.platform.ArrayComparison;
 
 /** The formats of plain sets and maps. Keys are written in the order of their bytes. */
 final class KeyedFormat {
+
+    private static final String EQUAL_KEYS = "a map with two equal keys";
 
     private KeyedFormat() {}
 
@@ -38,7 +41,6 @@ final class KeyedFormat {
         for (int left = size; left > 0; left--) {
             keys.add((K) in.readKey());
         }
-        Collisions.check(keys);
         return keys;
     }
 
@@ -53,16 +55,21 @@ final class KeyedFormat {
             @Override
             public Set<E> read(WireInput in) {
                 List<E> keys = readKeys(in, in.readSize());
-                Set<E> set = new LinkedHashSet<>(keys);
-                if (set.size() < keys.size()) {
-                    throw WireInput.corrupt("a set with two equal elements");
-                }
+                Set<E> set = new LinkedHashSet<>();
+                RepeatedKeys.forEach(keys, "a set with two equal elements", set::add);
                 return Collections.unmodifiableSet(set);
             }
         };
     }
 
     static <K, V> WireFormat<Map<K, V>> map(WireFormat<V> values) {
+        return map(values, (one, other) -> {
+            throw WireInput.corrupt(EQUAL_KEYS);
+        });
+    }
+
+    /** Returns the format of maps that can join the values of {@linkplain RepeatedKeys repeated keys}. */
+    static <K, V> WireFormat<Map<K, V>> map(WireFormat<V> values, BinaryOperator<V> join) {
         return new WireFormat<>() {
             @Override
             public void write(Map<K, V> map, WireOutput out) {
@@ -78,12 +85,11 @@ final class KeyedFormat {
             public Map<K, V> read(WireInput in) {
                 List<K> keys = readKeys(in, in.readSize());
                 Map<K, V> map = new LinkedHashMap<>();
-                for (K key : keys) {
-                    map.put(key, values.read(in));
-                }
-                if (map.size() < keys.size()) {
-                    throw WireInput.corrupt("a map with two equal keys");
-                }
+                RepeatedKeys.forEach(keys, EQUAL_KEYS, key -> {
+                    int before = map.size();
+                    map.merge(key, values.read(in), join);
+                    return map.size() > before;
+                });
                 return Collections.unmodifiableMap(map);
             }
         };

@@ -43,7 +43,7 @@ record MapLattice<K, V>(Lattice<V> values) implements Lattice<Map<K, V>> {
 
     @Override
     public WireFormat<Map<K, V>> format() {
-        return WireFormat.of(WireFormat.<K, V>map(values.format()), this::withoutBottoms, map -> {
+        return WireFormat.of(KeyedFormat.<K, V>map(values.format(), values::join), this::withoutBottoms, map -> {
             if (map.containsValue(values.bottom())) {
                 throw WireInput.corrupt("a key without a value");
             }
