@@ -80,6 +80,32 @@ final class CopyingViews {
             return new Mapped<>(stored.iterator(), copies::valueOf);
         }
 
+        @Override
+        public boolean contains(@Nullable Object element) {
+            return indexOf(element) >= 0;
+        }
+
+        @Override
+        public int indexOf(@Nullable Object element) {
+            int index = 0;
+            for (E each : stored) {
+                if (copies.matches(element, each)) {
+                    return index;
+                }
+                index++;
+            }
+            return -1;
+        }
+
+        @Override
+        public int lastIndexOf(@Nullable Object element) {
+            int index = stored.size() - 1;
+            while (index >= 0 && !copies.matches(element, stored.get(index))) {
+                index--;
+            }
+            return index;
+        }
+
         /* The inherited form looks up each index. */
         @Override
         public Spliterator<E> spliterator() {
@@ -151,6 +177,11 @@ final class CopyingViews {
         @Override
         public boolean containsKey(@Nullable Object key) {
             return stored.containsKey(key);
+        }
+
+        @Override
+        public boolean containsValue(@Nullable Object value) {
+            return stored.values().stream().anyMatch(each -> copies.matches(value, each));
         }
 
         @Override

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -77,6 +78,15 @@ public final class ReadCopies {
 
     <T extends @Nullable Object> T elementOf(T stored) {
         return source == Source.KEYS ? keyOf(stored) : valueOf(stored);
+    }
+
+    /** Returns whether a value equals what a view shows for a part. A part that the view has not given out yet is compared without a copy. */
+    boolean matches(@Nullable Object wanted, @Nullable Object stored) {
+        return Objects.equals(wanted, stored == null || isGeneral(stored) ? valueOf(stored) : madeOrStored(stored));
+    }
+
+    private synchronized Object madeOrStored(Object stored) {
+        return made == null ? stored : made.getOrDefault(stored, stored);
     }
 
     /** Returns whether a view has given out this instance. */
