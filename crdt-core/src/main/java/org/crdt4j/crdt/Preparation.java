@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import java.util.Objects;
 import java.util.function.Function;
 import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,10 @@ public final class Preparation {
     private static final String REMEDY = " Nothing was changed. Call update once for each operation, and return the"
             + " operation from its function. To make several operations as one change of a Replica, put these calls"
             + " into a transaction: replica.update(tx -> ...).";
+
+    private static final String NO_OPERATION =
+            "The function of an update has returned null. Return the operation that a"
+                    + " mutator has made. If there may be nothing to change, find that out with a read before you call update.";
 
     /* An object without an owner belongs to an application that tags and applies the operations itself. */
     private boolean isOwned;
@@ -42,7 +47,7 @@ public final class Preparation {
     public static <T extends OpCrdt<O, ?, ?>, O> O run(T object, Function<? super T, ? extends O> prepare) {
         Preparation preparation = object.preparation();
         if (preparation == null) {
-            return prepare.apply(object);
+            return Objects.requireNonNull(prepare.apply(object), NO_OPERATION);
         }
         /* The function of an OpReplica's update may call update itself. */
         boolean wasInUpdate = preparation.isInUpdate;
@@ -55,7 +60,7 @@ public final class Preparation {
                 throw new IllegalStateException(
                         "The function of an update has made an operation that it does not return." + REMEDY);
             }
-            return returned;
+            return Objects.requireNonNull(returned, NO_OPERATION);
         } finally {
             preparation.isInUpdate = wasInUpdate;
             preparation.made = outer;

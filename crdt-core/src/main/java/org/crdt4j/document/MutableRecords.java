@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -55,7 +56,10 @@ final class MutableRecords {
         Object before;
         Object after;
         try {
-            after = change.apply(argument);
+            after = Objects.requireNonNull(
+                    change.apply(argument),
+                    "The function of an update has returned null. Return the changed record, or its argument to change"
+                            + " nothing. To delete a record, call delete() on its document, or remove it from its list or map.");
         } finally {
             before = policy.hasTwins()
                     ? undone(document, policy, read, ChangesInPlace.byUpdate(classesOf(document)))
