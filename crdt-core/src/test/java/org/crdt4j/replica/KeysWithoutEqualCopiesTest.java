@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.counter.CounterMap;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.map.LastWriterWinsMap;
@@ -130,6 +132,29 @@ class KeysWithoutEqualCopiesTest {
 
     private static List<ReplicatedSet<Scan>> setsOf(Replica replica) {
         return List.of(replica.set("adds"), replica.removeWinsSet("removes"), replica.lastWriterWinsSet("latest"));
+    }
+
+    /* This is the upgrade step for counts, which cannot merge when the class of their keys gets an equals. */
+    @Test
+    void storedCounts_areCopiedToKeysOfAnotherClass() {
+        for (String name : List.of("bill", "bill", "map")) {
+            here.object("views", CounterMap.<Scan>type()).apply(it -> it.increment(scan(name)));
+        }
+        here.checkpoint();
+        here.close();
+
+        Replica upgraded = open("here", disk);
+        upgraded.update(tx -> {
+            tx.<Scan>counterMap("views")
+                    .forEach((scan, count) -> tx.counterMap("views-2").increment(scan.name, count.longValueExact()));
+            tx.counterMap("views").delete();
+        });
+        Talk.among(upgraded, peer);
+
+        assertEquals(
+                Map.of("bill", BigInteger.TWO, "map", BigInteger.ONE),
+                peer.counterMap("views-2").snapshot());
+        assertEquals(Map.of(), peer.counterMap("views").snapshot());
     }
 
     /* Two replicas with one ID have the same first events, and then one that differs. */
