@@ -84,6 +84,9 @@ final class Track {
     @Nullable
     VersionVector server;
 
+    /** Whether a restored server has declined the copy. The next answer only tells what that server has, and the copy is then dropped. */
+    boolean isObsolete;
+
     /** False once the device is known to have no blocks of an unfinished download. */
     boolean mayHoldBlocks = true;
 

@@ -2,13 +2,16 @@
 package org.crdt4j.spaces.client;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.host.InitialContent;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
@@ -78,16 +81,30 @@ final class Tracks {
                 && cause != DropCause.ASKED) {
             return client.spaces.use(track.space, LoadedSpace::replica); // the other program has had the same answer
         }
-        VersionVector stored = track.cursor.signed().version();
-        if (track.server != null) { // a restored server has less than it has confirmed
-            stored = stored.meet(track.server);
-        } else if (cause == DropCause.RESTORED) { // it has lost the whole generation
-            stored = VersionVector.empty();
-        }
-        SpaceDeletion deletion = new SpaceDeletion(client, track, reason, stored);
+        SpaceDeletion deletion = new SpaceDeletion(client, track, reason, notToKeep(track, cause));
         ReplicaObjects copy = remove(track, cause, reason, deletion::delete, deletion);
         deletion.show();
         return copy;
+    }
+
+    /*
+     * Returns the events that are not set aside. A restored server has less than it has confirmed, and what it has lost of other writers goes
+     * only to onLost. Initial content does not name its writer, so it counts as the user's.
+     */
+    private VersionVector notToKeep(Track track, DropCause cause) {
+        VersionVector confirmed = track.cursor.signed().version();
+        VersionVector server = track.server;
+        if (server == null) {
+            return confirmed;
+        } else if (cause != DropCause.RESTORED) {
+            return confirmed.meet(server);
+        }
+        Map<ReplicaId, Long> last = new HashMap<>();
+        for (ReplicaId origin : confirmed.join(server).origins()) {
+            boolean isOwn = client.device.key().owns(track.space, origin) || InitialContent.isInitial(origin);
+            last.put(origin, (isOwn ? server : confirmed).get(origin));
+        }
+        return VersionVector.copyOf(last);
     }
 
     /** Deletes a space and its unsent changes from the device, also those that are held back, and returns what it was. */
@@ -135,6 +152,7 @@ final class Tracks {
         track.cursor = cursor;
         track.hasSynced = cursor.hasAnswer();
         track.lastDrop = drop;
+        track.isObsolete = false;
         track.heldBack.dropped();
         track.startOver();
         track.isOutdated = true;

@@ -76,10 +76,21 @@ public interface SetAsideWork {
      * typed, the amounts that were counted. What the server already had is absent. An edited item of a list that merges by id has its id and the
      * changed fields; the other components of its record have their defaults. Operations of an operation-based object show their effect on an
      * empty object; a node of a tree that they need is at the top, without its name. A removal or a move in a list shows nothing,
-     * but {@link #objects} has the name of its object.
+     * but {@link #objects} has the name of its object. Parts of a text or a list can be in another order if content that is absent was between them.
      *
      * <p>A warning names the cause if the result may have less than the work has, or more than the user has done. That happens when a change has
      * a class that this version of the application lacks, or exceeds a limit of the codec. The work itself is complete.
+     *
+     * <p>Work with the reason {@link SyncReason.Kind#RESTORED} has the changes of this device that the server lacked when the device returned to
+     * its copy, also those that it had confirmed. <b>Compare it with the space before you repeat it</b>, because it can have more than is missing:
+     *
+     * <ul>
+     *   <li>Another device can bring such changes back later.
+     *   <li>If the device has put confirmed changes into a snapshot, a counter can also show earlier amounts of this device. An object that does
+     *       not record who has added what, such as a grow-only set or an operation-based object, is then there whole.
+     *   <li>It includes the initial content that the server lacks, also that of other users.
+     *   <li>An app of release 1.4.0 has set aside the whole space, with the changes of other users and those that the server has.
+     * </ul>
      *
      * <p>When a space leaves the device, this content of other users stays in the file as part of the work:
      *

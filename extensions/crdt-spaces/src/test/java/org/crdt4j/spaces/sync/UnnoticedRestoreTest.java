@@ -9,18 +9,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.TakeResult;
+import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.lease.Continuation;
+import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -135,9 +142,116 @@ final class UnnoticedRestoreTest {
         assertReturnsToTheServer(ann, server, Set.of("monday", "wednesday"));
         SetAsideWork work = ann.space("s").sync().setAside().get(0);
         assertEquals(SyncReason.Kind.RESTORED, work.reason().kind());
-        assertTrue(work.read().set("days").contains("offline"));
+        assertEquals(Set.of("offline"), work.read().set("days").elements());
         ann.syncedAt(server, "other");
         assertEquals(Set.of("monday", "tuesday"), days(server.space("other")));
+    }
+
+    private static void write(Space space, String word) {
+        space.update(all -> {
+            all.<String>set("days").add(word);
+            all.<String>growOnlySet("seen").add(word);
+            all.<String>list("list").add(word);
+            all.text("text").append(word);
+            all.counter("count").increment();
+        });
+    }
+
+    private static void send(Device device, String word) {
+        device.synced("s");
+        write(device.space("s"), word);
+        device.synced("s");
+    }
+
+    private static void assertHasOnly(SetAsideWork work, String... words) {
+        ReplicaObjects read = work.read();
+        assertEquals(SyncReason.Kind.RESTORED, work.reason().kind());
+        assertEquals(Set.of(words), read.set("days").elements());
+        assertEquals(Set.of(words), read.growOnlySet("seen").elements());
+        /* The work lacks what others have put between these words, and so does not know their order. */
+        assertEquals(
+                List.of(words), read.list("list").elements().stream().sorted().toList());
+        assertEquals(String.join("", words).length(), read.text("text").length());
+        List.of(words).forEach(word -> assertTrue(read.text("text").toString().contains(word)));
+        assertEquals(words.length, read.counter("count").value());
+    }
+
+    private static List<SetAsideWork> workAfterReturning(Device device, Server server) {
+        device.cable().leadTo(server.endpoint());
+        device.goOnline();
+        until(() -> {
+            device.cable().fire(delay -> delay.toSeconds() < 15);
+            return !device.losses().isEmpty();
+        });
+        assertEquals(days(server.space("s")), days(device.syncedAt(server, "s")));
+        return device.space("s").sync().setAside();
+    }
+
+    @Test
+    void theWorkThatIsSetAside_hasOnlyTheChangesOfItsUserThatTheServerLacks() {
+        Server server = start();
+        Device ann = devices.device("ann", server);
+        Device bob = devices.device("bob", server);
+        Device cy = devices.device("cy", server);
+        send(ann, "a1");
+        send(bob, "b1");
+        send(cy, "c1");
+        Store image = Devices.image(database);
+        stored(server.space("s"), () -> write(server.space("s"), "lost"));
+        send(ann, "a2");
+        send(bob, "b2");
+        send(ann, "a3");
+        for (Device device : List.of(ann, bob, cy)) {
+            device.synced("s");
+            device.goOffline("s");
+        }
+        write(ann.space("s"), "unsent");
+        stop(server);
+        database = image;
+        Server restored = start();
+        stored(restored.space("s"), () -> write(restored.space("s"), "new"));
+
+        assertHasOnly(workAfterReturning(ann, restored).get(0), "a2", "a3", "unsent");
+        assertHasOnly(workAfterReturning(bob, restored).get(0), "b2");
+        assertEquals(List.of(), workAfterReturning(cy, restored));
+        assertEquals(Set.of("a1", "b1", "c1", "new"), days(restored.space("s")));
+        assertTrue(cy.losses().get(0).copy().set("days").contains("lost"));
+    }
+
+    private static void replaceLogBySnapshot(Store file) {
+        Store.Log log = file.read("s", 0);
+        List<byte[]> state = new ArrayList<>();
+        try (Replica copy = Replica.builder("copy").open()) {
+            log.entries().forEach(entry -> ReplicaHost.of(copy).log().replay(Entries.unpack(entry.data())));
+            copy.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
+        }
+        assertTrue(file.snapshot("s", log.head(), Entries.pack(state)));
+    }
+
+    @Test
+    void lostChangesThatAreOnlyInASnapshot_areSetAside_withTheTotalsOfTheirCounters() {
+        Server server = start();
+        Device ann = devices.device("ann", server);
+        send(devices.device("bob", server), "b1");
+        send(ann, "a1");
+        Store image = Devices.image(database);
+        stored(server.space("s"), () -> write(server.space("s"), "lost"));
+        send(ann, "a2");
+        ann.spaces().close();
+        replaceLogBySnapshot(ann.store());
+        stop(server);
+        database = image;
+        Server restored = start();
+        stored(restored.space("s"), () -> write(restored.space("s"), "new"));
+
+        Device again = devices.device(() -> "ann", new Cable(restored.endpoint()), ann.store());
+        assertTrue(again.space("s").set("days").contains("a1"));
+        ReplicaObjects read = workAfterReturning(again, restored).get(0).read();
+
+        assertEquals(Set.of("a2"), read.set("days").elements());
+        assertEquals("a2", read.text("text").toString());
+        assertEquals(Set.of("a1", "a2", "b1", "lost"), read.growOnlySet("seen").elements());
+        assertEquals(2, read.counter("count").value());
     }
 
     @Test
