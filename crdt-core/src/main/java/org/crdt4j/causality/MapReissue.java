@@ -72,7 +72,7 @@ final class MapReissue<K, S extends DotStore<S>> {
         }
         long removals = edit.removals();
         S store = edit.of(own, place);
-        if (!store.isEmpty() || (isPartial && edit.removals() > removals)) {
+        if (!store.isEmpty() || (isPartial && (edit.removals() > removals || edit.removesAgain()))) {
             keys.add(name);
             stores.add(store);
         }

@@ -64,6 +64,7 @@ public final class Reissuing {
     private boolean hasLostContent;
     private boolean includesDefaults;
     private boolean keepsAll;
+    private boolean removesAgain;
 
     /**
      * Begins an attempt.
@@ -210,6 +211,17 @@ public final class Reissuing {
     public void remove(CausalContext dots) {
         removals += dots.isEmpty() ? 0 : 1;
         context.addAll(dots);
+    }
+
+    /** Like {@link #remove}, for dots that an earlier edit has removed too. The states of this edit do not show where they were. */
+    public void removeAgain(CausalContext dots) {
+        removesAgain = !dots.isEmpty();
+        remove(dots);
+    }
+
+    /** Returns whether any key of the edit may be the place of a dot that it {@linkplain #removeAgain removes again}. */
+    boolean removesAgain() {
+        return removesAgain;
     }
 
     /** Records that the edit removes the content under some present dots, and writes nothing in its place. */

@@ -3,11 +3,13 @@ package org.crdt4j.counter;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Versions;
 import org.crdt4j.counter.CountStore.Entry;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +20,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class CountReissue {
 
+    /** An event of a count as its user had it. Its note is the present entry at that moment, which lacks the amounts that are left out. */
+    private record Moment(ReplicaId origin, long event) {}
+
     private CountReissue() {}
 
     static CountStore of(CountStore own, Versions<CountStore> at, Reissuing edit) {
+        noteTotals(at, edit);
         boolean resets = at.before().entries().stream().anyMatch(entry -> isReset(entry, own, edit));
         /* A reset that is held back must not cancel the later increments that go ahead of it. */
         CountStore result = resets ? edit.once(at.before(), () -> marksOfReset(own, at, edit)) : CountStore.empty();
         CountStore marks = result;
         edit.clears(() -> beginnings(marks));
+        result = withOvertakenMarks(result, own, at, edit);
         long amount = 0;
         Dot event = null;
         long birth = 0;
@@ -46,6 +53,31 @@ final class CountReissue {
         }
         edit.remove(CausalContext.of(result));
         return result;
+    }
+
+    private static void noteTotals(Versions<CountStore> at, Reissuing edit) {
+        if (edit.purpose() == Reissuing.Purpose.SEND) {
+            for (Entry entry : at.before().entries()) {
+                edit.notes()
+                        .putIfAbsent(
+                                new Moment(entry.origin(), entry.event()),
+                                Optional.ofNullable(at.present().entryOf(entry.origin())));
+            }
+        }
+    }
+
+    /* A reset that has gone ahead of one that is held back may still be refused, so the other one keeps its marks. */
+    private static CountStore withOvertakenMarks(
+            CountStore marks, CountStore own, Versions<CountStore> at, Reissuing edit) {
+        CountStore all = marks;
+        for (Entry mark : own.entries()) {
+            Entry before = at.before().entryOf(mark.origin());
+            Entry present = at.present().entryOf(mark.origin());
+            if (mark.isZero() && before != null && present != null && before.equals(before.join(mark))) {
+                all = upToReset(mark, present, edit).map(all::with).orElse(all);
+            }
+        }
+        return all;
     }
 
     /* The last event of a count changes with each amount. */
@@ -71,26 +103,32 @@ final class CountReissue {
             boolean isAsBefore = entry.equals(at.before().entryOf(entry.origin()));
             if (entry.isZero()
                     || edit.isUnseen(new Dot(entry.origin(), entry.event()))
-                    || (isAsBefore && !isReset(entry, own, edit))
-                    || (later != null && isUncancelledPart(entry, later))) {
+                    || (isAsBefore && !isReset(entry, own, edit))) {
                 continue;
             }
-            if (later == null || !counts(entry, at.after())) {
+            if (later == null || !isPart(entry, later) || later.resetEvent() >= entry.event()) {
                 marks.add(entry.reset());
             } else if (later.resetEvent() > entry.resetEvent()) {
-                marks.add(upToReset(later));
+                upToReset(later, entry, edit).ifPresent(marks::add);
             }
         }
         return CountStore.of(marks);
     }
 
     /* A count begins later than it did for its user if its first amounts are left out. */
-    private static boolean isUncancelledPart(Entry entry, Entry whole) {
-        return whole.birth() < entry.birth() && whole.resetEvent() < entry.birth() && entry.event() <= whole.event();
+    private static boolean isPart(Entry entry, Entry whole) {
+        return whole.birth() == entry.birth() || (whole.birth() < entry.birth() && entry.event() <= whole.event());
     }
 
-    private static Entry upToReset(Entry entry) {
-        return new Entry(entry.origin(), entry.birth(), entry.resetEvent(), entry.resetTotal(), 0, 0).reset();
+    /* Returns the mark that cancels as much of a present count as the last reset has cancelled of the user's count. */
+    private static Optional<Entry> upToReset(Entry made, Entry present, Reissuing edit) {
+        Entry asMade = new Entry(made.origin(), made.birth(), made.resetEvent(), made.resetTotal(), 0, 0);
+        Object noted = edit.purpose() == Reissuing.Purpose.SET_ASIDE
+                ? null
+                : edit.notes().get(new Moment(made.origin(), made.resetEvent()));
+        return (noted instanceof Optional<?> then ? then.map(Entry.class::cast) : Optional.of(asMade))
+                .filter(entry -> entry.birth() == present.birth() && entry.event() <= present.event())
+                .map(Entry::reset);
     }
 
     private static boolean counts(Entry entry, CountStore later) {

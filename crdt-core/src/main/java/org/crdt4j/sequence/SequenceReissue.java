@@ -50,8 +50,14 @@ final class SequenceReissue {
             edit.clears(() -> visibleOf(removed));
             return own.bottom();
         }
-        CausalContext visible = visibleOf(removed);
-        edit.clears(() -> visible); // any other removal names only what its user saw
+        /* A deletion that goes ahead of a held-back removal may still be refused, so that keeps what its first attempt has found. */
+        CausalContext shown = visibleOf(removed);
+        CausalContext visible = removed.isEmpty() ? shown : shown.join(edit.once(removed, () -> shown));
+        if (own.isPartial() && !edit.isOnOtherDefaults()) { // it names only what its user saw
+            edit.takes(() -> visible);
+        } else {
+            edit.clears(() -> visible);
+        }
         spans.stream().filter(span -> edit.isNew(span.name())).forEach(this::insert);
         return SequenceStore.of(new Elements(own.content(), inserted, visible), own.content(), true);
     }

@@ -35,6 +35,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
     /* What the edits that are left out have replaced, apart from those of returned work. That work must not remove it in their place. */
     private final MutableCausalContext replacedByNewer = new MutableCausalContext();
     private final RefusedRemovals refused = new RefusedRemovals();
+    private final RepeatedRemovals repeats = new RepeatedRemovals();
     private final List<StoreEdit> edits = new ArrayList<>();
     private final Map<Object, Object> notes = new HashMap<>(0);
 
@@ -116,6 +117,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
         private final D delta;
         private final Object before;
         private final Object after;
+        private final CausalContext repeated;
         private final Map<Object, Object> memory = new HashMap<>(0);
         private boolean isWhole;
         private boolean hasReturned;
@@ -126,6 +128,7 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
             this.delta = delta;
             this.before = before;
             this.after = after;
+            repeated = delta instanceof Causal<?> causal ? repeats.take(causal, events) : CausalContext.empty();
         }
 
         @Override
@@ -172,6 +175,12 @@ final class StoreReplay<T extends Crdt<D, C>, D extends Delta<D>, C> implements 
             Reissuing edit = new Reissuing(source, lane.purpose, lane.author, lane.keepsNumbers ? null : lane::next);
             if (isWhole) {
                 edit.keepAll();
+            }
+            if (!repeated.isEmpty() && lane.purpose != Purpose.SET_ASIDE) {
+                CausalContext givenUp =
+                        edit.isOnOtherDefaults() ? repeated.minus(withoutDefaults(repeated)) : CausalContext.empty();
+                CausalContext dots = names.of(repeated).minus(givenUp);
+                edit.removeAgain(dots.minus(dots.minus(present.clock().snapshot())));
             }
             return edit;
         }
