@@ -229,14 +229,18 @@ public final class Reissuer<R> {
         return next != null && next.getValue().events.covers(event) ? next.getValue() : null;
     }
 
-    /* An entry has to lose content if the remover goes ahead of it, or if that content may be what holds it back. */
+    /*
+     * An entry has to lose content if the remover goes ahead of it, or if that content may be what holds it back. An earlier step has decided
+     * that for the removers in its own piece of work, and the application may be about to discard that piece.
+     */
     private void keepWholeIfPossible(QueuedEntry<R> entry) {
         if (entry.is(Outcome.HELD_BACK) && !entry.isIn(verdicts.obstacles)) {
             List<Dot> removers = entry.removers(entry.issue(Lane.trial()));
-            if (!removers.isEmpty()
-                    && removers.stream()
-                            .allMatch(event ->
-                                    Objects.requireNonNull(entryWith(event)).is(Outcome.HELD_BACK))) {
+            boolean areHeld = removers.stream()
+                    .allMatch(event -> Objects.requireNonNull(entryWith(event)).is(Outcome.HELD_BACK));
+            boolean areInItsPiece =
+                    removers.stream().allMatch(event -> event.replica().equals(entry.push.origin()));
+            if (!removers.isEmpty() && areHeld && (areInItsPiece || !entry.isIn(verdicts.suspects))) {
                 entry.edits.forEach(ObjectReplay.Edit::keepWhole);
             }
         }

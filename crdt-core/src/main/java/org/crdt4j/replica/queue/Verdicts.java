@@ -55,6 +55,9 @@ public final class Verdicts<R> {
     /* the entries with a value that the server may be unable to take */
     final MutableCausalContext obstacles = new MutableCausalContext();
 
+    /* the entries of held-back work that has such a value in one of them */
+    final MutableCausalContext suspects = new MutableCausalContext();
+
     /* the entries that an earlier step has reduced; each of them together with its removers; and those that have to join their removers */
     final MutableCausalContext reduced = new MutableCausalContext();
     final List<CausalContext> links = new ArrayList<>();
@@ -104,6 +107,11 @@ public final class Verdicts<R> {
     /** Names entries that an earlier step may have held back because of their own values. */
     public void mayBeObstacles(CausalContext events) {
         obstacles.addAll(events);
+    }
+
+    /** Names held-back entries of which only the server knows whether their own values are the cause. */
+    public void suspect(CausalContext events) {
+        suspects.addAll(events);
     }
 
     /** Holds back {@linkplain #reducedBy reduced} entries, in one piece of work with their removers. */
