@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
@@ -97,15 +98,17 @@ final class Effect {
      * {@link UnknownKeys}.
      *
      * @param stored returns the content that an object has at the server
+     * @param changedBefore the objects that earlier pushes of the same upload change, which the server has not applied yet
      */
-    List<Message.AnyPush> merged(Codec codec, Function<Key, @Nullable Object> stored) {
+    List<Message.AnyPush> merged(Codec codec, Function<Key, @Nullable Object> stored, Set<Key> changedBefore) {
         Map<Key, List<Message.Row>> rows = pushes.stream()
                 .flatMap(push -> push.parts().stream())
                 .map(Message.Part::row)
                 .collect(Collectors.groupingBy(Key::of));
         Map<Key, ObjectDelta<?, ?, ?>> cleaned = new LinkedHashMap<>();
         deltas.forEach((key, delta) -> {
-            UnknownKeys keys = new UnknownKeys(rows.getOrDefault(key, List.of()).size() == 1);
+            UnknownKeys keys =
+                    new UnknownKeys(rows.getOrDefault(key, List.of()).size() == 1 && !changedBefore.contains(key));
             cleaned.put(key, delta.without(keys, () -> stored.apply(key)));
         });
         if (pushes.size() == 1 && cleaned.equals(deltas)) {

@@ -3,10 +3,12 @@ package org.crdt4j.replica.upload;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
@@ -288,9 +290,13 @@ public final class Review {
     /** Returns the pushes to apply if nothing was refused. They have no content that the rule has not seen. */
     public List<Message.AnyPush> accepted() {
         List<Message.AnyPush> pushes = new ArrayList<>();
-        runsBroughtBack.forEach(run -> pushes.addAll(run.merged(codec, trial::stored)));
+        Set<Effect.Key> changed = new HashSet<>();
+        for (Effect run : runsBroughtBack) {
+            pushes.addAll(run.merged(codec, trial::stored, changed));
+            changed.addAll(run.deltas.keySet());
+        }
         if (whole != null) {
-            pushes.addAll(whole.merged(codec, trial::stored));
+            pushes.addAll(whole.merged(codec, trial::stored, changed));
         }
         return pushes;
     }

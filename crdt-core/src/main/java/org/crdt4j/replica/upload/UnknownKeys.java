@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Another server may have stored the addition alone, from an earlier upload. So a map that loses a key is no longer partial, and removes by
  * its context. That is not needed if the delta is that of one transaction, which is stored whole or not at all.
  *
- * @param isOneTransaction whether the delta is that of a single push
+ * @param isOneTransaction whether the delta is that of a single push, and no other push of its upload has changed the object before
  */
 record UnknownKeys(boolean isOneTransaction) {
 

@@ -4,6 +4,7 @@ package org.crdt4j.replica.upload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
@@ -32,7 +33,7 @@ final class EffectTest {
     void aRemovalStaysInThePushOfItsUserAlsoIfInitialContentFollows() {
         Effect both = removal(USER, CausalContext.of(REMOVED)).join(removal(CONTENT, CausalContext.empty()));
 
-        List<ReplicaId> removers = both.merged(CODEC, key -> null).stream()
+        List<ReplicaId> removers = both.merged(CODEC, key -> null, Set.of()).stream()
                 .filter(push -> CODEC.decode(
                                 EnableWinsFlag.type().format(),
                                 push.parts().get(0).row().content())
