@@ -119,6 +119,7 @@ public final class Reader {
     /* Closing refuses all uses and then waits for the last changes, so a read that these changes wait for must not count as a use. */
     private void refreshAsRequested(String space) {
         LoadedSpace waiting = cache.acquireToFinish(space, LoadedSpace::waitsForRead);
+        waiting = waiting == null ? cache.acquireSuccessor(space) : waiting;
         if (waiting != null) {
             try {
                 if (refresh(waiting)) {
