@@ -122,6 +122,15 @@ final class Backlog {
                 : all;
     }
 
+    /** Gives the present time to the entries that are dated in the future, and returns whether there are any. */
+    boolean bringToThePresent() {
+        return !all().isEmpty()
+                && DeviceSpace.of(loaded)
+                        .readLog()
+                        .bringToThePresent(
+                                confirmed, origin -> track.client.device.key().owns(track.space, origin));
+    }
+
     /** Returns the present version of the space, without the unconfirmed events of some identities. */
     VersionVector without(Set<ReplicaId> identities) {
         Map<ReplicaId, Long> last = new HashMap<>();
@@ -169,8 +178,10 @@ final class Backlog {
                 .filter(work -> work.reason().kind() == SyncReason.Kind.CONFLICTING_CLASSES)
                 .toList());
         for (Entry entry : held.isEmpty() ? List.<Entry>of() : heldEntries()) {
-            if (entry.isTooLarge() || ofClasses.contains(entry.origin())) {
+            if (entry.isTooLarge()) {
                 verdicts.mayBeObstacles(entry.events());
+            } else if (ofClasses.contains(entry.origin())) {
+                verdicts.suspect(entry.events());
             }
         }
         waiting(Entry::isTooLarge).forEach(entry -> verdicts.mayBeObstacles(entry.events()));

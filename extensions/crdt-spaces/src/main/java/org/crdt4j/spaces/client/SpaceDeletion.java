@@ -59,6 +59,9 @@ final class SpaceDeletion implements LastChanges.Keeper {
 
     /** Makes the store delete the space. */
     void delete(LoadedSpace loaded) {
+        if (reason.kind() == SyncReason.Kind.NO_ACCESS) {
+            bringToThePresent(loaded);
+        }
         if (tryToDelete(loaded)) {
             return;
         }
@@ -70,6 +73,12 @@ final class SpaceDeletion implements LastChanges.Keeper {
             }
             return true;
         });
+    }
+
+    /* A change that got the present time only at its return would overrule the changes that its user makes meanwhile. */
+    private void bringToThePresent(LoadedSpace loaded) {
+        boolean unused = ReplicaHost.of(loaded.replica())
+                .atomically(() -> new Backlog(track, loaded, atServer).bringToThePresent());
     }
 
     private boolean tryToDelete(LoadedSpace loaded) {

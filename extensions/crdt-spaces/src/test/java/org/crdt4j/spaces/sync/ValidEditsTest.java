@@ -182,6 +182,92 @@ final class ValidEditsTest {
         assertEquals(List.of(Set.of("plan", "price", "tags")), setAside());
     }
 
+    /* The removal is held back, and each later change goes ahead of it and is refused. */
+    private void holdBackAndOvertake(Consumer<ReplicaObjects> removal, List<Consumer<ReplicaObjects>> refused) {
+        space().update(tx -> {
+            tx.list("photos").add(LARGE);
+            removal.accept(tx);
+        });
+        refused.forEach(this::withAPrice);
+        send();
+        sendToALargerServer();
+        assertEquals(1, office().list("photos").elements().size());
+    }
+
+    @Test
+    void aRemovalThatIsHeldBackOutlastsTheRefusedWriteThatWentAheadOfIt() {
+        beginWith(space -> {
+            space.set("tags").addAll(List.of("beach", "rain"));
+            space.map("notes").put("first", "milk");
+        });
+        holdBackAndOvertake(
+                tx -> {
+                    tx.set("tags").remove("beach");
+                    tx.map("notes").delete();
+                },
+                List.of(
+                        tx -> tx.set("tags").add("beach"),
+                        tx -> tx.map("notes").put("first", "tea"),
+                        tx -> tx.map("notes").remove("first")));
+
+        assertEquals(Set.of("rain"), office().set("tags").snapshot());
+        assertEquals(Map.of(), office().map("notes").snapshot());
+    }
+
+    @Test
+    void aDeletionThatIsHeldBackOutlastsTheRefusedOneThatWentAheadOfIt() {
+        beginWith(space -> space.document("plan").update(it -> it.at("name").assign("week")));
+        holdBackAndOvertake(
+                tx -> tx.document("plan").delete(),
+                List.of(
+                        tx -> tx.document("plan").update(it -> it.at("name").assign("month")),
+                        tx -> tx.document("plan").delete()));
+
+        assertEquals(Optional.empty(), office().plainValue("plan"));
+    }
+
+    @Test
+    void aCutThatIsHeldBackOutlastsTheRefusedDeletionThatWentAheadOfIt() {
+        beginWith(space -> space.text("note").append("keep this"));
+        holdBackAndOvertake(
+                tx -> tx.text("note").delete(0, 5),
+                List.of(tx -> tx.text("note").delete()));
+
+        assertEquals("this", office().text("note").toString());
+    }
+
+    @Test
+    void aResetThatIsHeldBackOutlastsARefusedAmountBeforeIt() {
+        beginWith(space -> space.counterMap("stock").increment("nails", 7));
+        withAPrice(tx -> tx.counterMap("stock").increment("nails", 20));
+        space().counterMap("stock").increment("nails", 300);
+        space().update(tx -> {
+            tx.list("photos").add(LARGE);
+            tx.counterMap("stock").remove("nails");
+        });
+        space().counterMap("stock").increment("nails", 1);
+        send();
+        sendToALargerServer();
+
+        assertEquals(1, office().counterMap("stock").get("nails"));
+    }
+
+    @Test
+    void aResetThatIsHeldBackOutlastsTheRefusedOneThatWentAheadOfIt() {
+        done(office().confirm(() -> office().counterMap("stock").increment("nails", 100)));
+        beginWith(space -> space.counterMap("stock").increment("nails", 7));
+        space().update(tx -> {
+            tx.list("photos").add(LARGE);
+            tx.counterMap("stock").remove("nails");
+        });
+        space().counterMap("stock").increment("nails", 1);
+        withAPrice(tx -> tx.counterMap("stock").remove("nails"));
+        send();
+        sendToALargerServer();
+
+        assertEquals(1, office().counterMap("stock").get("nails"));
+    }
+
     /* The server has by then confirmed the numbers that the whole change had, so the device cannot go back. */
     @Test
     void aLargeChangeIsSetAsideWholeIfItsRemovalHasWaitedForAnotherServer() {
@@ -327,6 +413,25 @@ final class ValidEditsTest {
 
         assertEquals("keep ", office().text("note").toString());
         assertEquals(List.of("note", "rounds"), office().names("", "", 10));
+    }
+
+    @Test
+    void revokedWorkThatIsDatedInTheFutureLosesToALaterChangeOfItsUser() {
+        beginWith(space -> space.map("prices").put("tea", 2));
+        ann.cable().skew = Duration.ofDays(400);
+        space().map("prices").put("tea", 3);
+        devices.access.put("ann " + SPACE, Access.NONE);
+        server.endpoint().accessChanged(SPACE);
+        ann.goOnline();
+        until(() -> !setAside().isEmpty() && space().map("prices").snapshot().isEmpty());
+        space().map("prices").put("tea", 4);
+        restart();
+        devices.access.put("ann " + SPACE, Access.WRITE);
+        send();
+        until(() -> setAside().isEmpty());
+        ann.synced(SPACE);
+
+        assertEquals(Map.of("tea", 4), office().map("prices").snapshot());
     }
 
     @Test
