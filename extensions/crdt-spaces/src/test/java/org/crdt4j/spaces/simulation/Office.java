@@ -11,8 +11,10 @@ import static org.crdt4j.spaces.simulation.Place.Trait.PROTECTED;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -44,6 +46,7 @@ final class Office implements World.Application {
     /* Kryo sets the highest bit in the last character of a string. Without that character, signatures would match by chance. */
     private static final Pattern FORBIDDEN_WORD = Pattern.compile("<(\\d+)![>\\xBE]");
 
+    private static final Pattern FLAG_NAME = Pattern.compile("flags/<\\d+>");
     private static final Pattern OVERRULED = Pattern.compile("overruled=\\[[^]]*]");
 
     /** Whether servers that start now take large values and know all classes. */
@@ -60,6 +63,11 @@ final class Office implements World.Application {
     private final Draw draw;
     private final Ledger ledger;
     private final Set<Edit> refused = new HashSet<>();
+    private final Map<Place<?>, Integer> lostDefaults = new HashMap<>();
+
+    /* A flag has its number in its name, which stays when it is disabled. The rule is shown that name, and refuses only an enabled flag. */
+    private final Set<String> shownFlags = new HashSet<>();
+
     private final StringBuilder sentToVisitor = new StringBuilder();
     private boolean hasContent;
     /* The product catches what is thrown inside it. */
@@ -118,10 +126,13 @@ final class Office implements World.Application {
     }
 
     private void heard(Run server, Object change) {
-        List<Integer> numbers = Edit.numbersIn(change);
+        List<Integer> numbers = Edit.numbersIn(FLAG_NAME
+                .matcher(String.valueOf(change))
+                .replaceAll(name -> shownFlags.contains(name.group()) ? "" : name.group()));
         ledger.edits()
                 .filter(edit -> edit.sort == Edit.Sort.FORBIDDEN && numbers.contains(edit.number))
-                .forEach(edit -> find(Finding.Kind.LEAKED, "a listener of " + server.name + " hears " + edit));
+                .forEach(edit ->
+                        find(Finding.Kind.LEAKED, "a listener of " + server.name + " hears " + edit + " in " + change));
     }
 
     /** Returns all that servers have sent to the {@link Visitor} since the last call, with a character for each byte. */
@@ -181,7 +192,15 @@ final class Office implements World.Application {
                 .findFirst()
                 .or(() -> forbiddenAmongOverruled(user, upload))
                 .map(this::refuse)
-                .orElse(Verdict.accept());
+                .orElseGet(() -> accept(upload));
+    }
+
+    private Verdict accept(Upload upload) {
+        upload.changes().stream()
+                .flatMap(change ->
+                        FLAG_NAME.matcher(String.valueOf(change.change())).results())
+                .forEach(name -> shownFlags.add(name.group()));
+        return Verdict.accept();
     }
 
     /* A write that loses at once is not in the result of the merge. The rule finds it where a listener would. */
@@ -279,9 +298,25 @@ final class Office implements World.Application {
                 .toList();
     }
 
+    /** Returns whether the devices of the users have different initial content. */
+    boolean hasRivalDefaults() {
+        return draw.has(Feature.INITIALIZE) && draw.has(Feature.OTHER_DEFAULTS);
+    }
+
+    /** Notes the initial content that a restore has taken. It comes back beside what another device stores meanwhile, as the manual says. */
+    void restored(Space before, Space after) {
+        for (Place<?> place : draw.places) {
+            lostDefaults.merge(place, Math.max(0, defaultsIn(place, before) - defaultsIn(place, after)), Integer::sum);
+        }
+    }
+
+    private static int defaultsIn(Place<?> place, Space space) {
+        return Collections.frequency(place.read(space), Edit.DEFAULT);
+    }
+
     void checkInitialContent(Space database) {
         for (Place<?> place : draw.places) {
-            if (!place.is(KEEPS_ALL) && Collections.frequency(place.read(database), Edit.DEFAULT) > 1) {
+            if (!place.is(KEEPS_ALL) && defaultsIn(place, database) > 1 + lostDefaults.getOrDefault(place, 0)) {
                 throw new Finding(Finding.Kind.TWICE, place + " has initial content more than once");
             }
         }

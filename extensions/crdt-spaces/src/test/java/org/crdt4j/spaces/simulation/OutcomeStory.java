@@ -337,6 +337,9 @@ final class OutcomeStory implements AutoCloseable {
         backups.subList(1 + random.nextInt(backups.size()), backups.size()).clear();
         world.servers.forEach(server -> world.kill(server.run));
         world.database.restore(backups.get(backups.size() - 1));
+        if (office.hasRivalDefaults()) {
+            withDatabase(database -> office.restored(keeper.run.space(SPACE), database));
+        }
         world.servers.forEach(World.Server::start);
         note("  the database is restored");
         online.forEach(device -> device.isOffline = false);
@@ -503,9 +506,13 @@ final class OutcomeStory implements AutoCloseable {
                 throw new Finding(Finding.Kind.STUCK, report(device));
             }
         }
+        withDatabase(this::check);
+    }
+
+    private void withDatabase(Consumer<Space> reader) {
         World.Server fresh = world.new Server("fresh");
         try {
-            check(fresh.run.space(SPACE));
+            reader.accept(fresh.run.space(SPACE));
         } finally {
             fresh.run.kill();
         }

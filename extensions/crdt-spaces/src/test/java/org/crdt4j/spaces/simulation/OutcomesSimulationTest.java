@@ -120,6 +120,30 @@ final class OutcomesSimulationTest {
                 tell(770_000_114, Set.of(1, 2, 8, 10, 12)::contains).map(Failure::cause));
     }
 
+    /** In these steps, a device brings back an element of the server and its own removal of it after a restore. */
+    @Test
+    void aRemovalReturnsWithItsElementAfterARestore() {
+        assertEquals(
+                Optional.empty(),
+                tell(780_000_175, Set.of(8, 9, 11, 12, 13, 20, 21, 45)::contains)
+                        .map(Failure::cause));
+    }
+
+    /** In these steps, the application discards two pieces of work, and the device takes a step between the two calls. */
+    @Test
+    void discardingOnePieceOfWorkLeavesTheOtherOneAsItIs() {
+        assertEquals(
+                Optional.empty(),
+                tell(780_000_192, Set.of(29, 34, 35, 36, 72)::contains).map(Failure::cause));
+    }
+
+    /** In these steps, a closing server removes what has expired, and only then finds that a standby has replaced its database. */
+    @Test
+    void aClosingServerStoresItsLastChangesAfterAFailover() {
+        Set<Integer> steps = Set.of(0, 4, 11, 13, 14, 17, 18, 19, 32, 34, 38, 39, 41, 43, 45, 47, 52);
+        assertEquals(Optional.empty(), tell(780_000_357, steps::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }
