@@ -127,7 +127,7 @@ public enum ImmutableValues {
             if (shape.isBean && (content instanceof Collection || content instanceof Map)) {
                 return false;
             }
-            if (!(content != null && part.hasImmutableElements ? isFixed(content, depth) : include(content, depth))) {
+            if (!((content != null && part.hasImmutableElements) ? isFixed(content, depth) : include(content, depth))) {
                 return false;
             }
         }
