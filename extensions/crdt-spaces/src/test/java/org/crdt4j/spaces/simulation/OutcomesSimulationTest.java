@@ -144,6 +144,12 @@ final class OutcomesSimulationTest {
         assertEquals(Optional.empty(), tell(780_000_357, steps::contains).map(Failure::cause));
     }
 
+    /** In this story, a user edits refused initial content again before the rest of the first state has gone up. */
+    @Test
+    void aSecondRefusalOfAStateLeavesItsOtherObjects() {
+        assertEquals(Optional.empty(), tell(780_000_626, step -> true).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }
