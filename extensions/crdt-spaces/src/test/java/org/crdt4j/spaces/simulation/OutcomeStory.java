@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.StoreException;
@@ -264,12 +265,16 @@ final class OutcomeStory implements AutoCloseable {
     private Change change(World.Device device, boolean asks, Consumer<Change> code) {
         Change change = new Change(device.name, device.run);
         Space space = device.run.space(SPACE);
+        VersionVector before = device.run.stepped().content(SPACE).version();
         if (asks && device.isSignedIn) {
             change.answer = space.sync().confirm(() -> make(change, space, () -> code.accept(change)));
         } else {
             make(change, space, () -> code.accept(change));
         }
-        if (change.description.isEmpty()) { // such a call waits for the earlier changes
+        /* A call that changes nothing, such as a move of an item to its own place, waits for the earlier changes. */
+        if (change.description.isEmpty()
+                || (change.edits.isEmpty()
+                        && before.equals(device.run.stepped().content(SPACE).version()))) {
             change.answer = null;
         }
         return change;
@@ -470,7 +475,7 @@ final class OutcomeStory implements AutoCloseable {
         SpaceSync sync = device.run.space(SPACE).sync();
         await(() -> isStored(device) || sync.status().state() == SyncStatus.State.REFUSED);
         return sync.report().reason().filter(Ledger::isObstacle).isPresent()
-                && sync.setAside().isEmpty();
+                && sync.setAside().stream().noneMatch(work -> Ledger.isObstacle(work.reason()));
     }
 
     private boolean isAnythingHeld() {
