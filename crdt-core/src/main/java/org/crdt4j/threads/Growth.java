@@ -8,6 +8,8 @@ final class Growth {
 
     static final long MOMENT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final int MOST_DOUBLINGS = 16;
 
     private final int promptThreads;
@@ -17,6 +19,11 @@ final class Growth {
     private int stalls;
     private int granted;
 
+    private long countedAt;
+    private int countedTasks;
+    private int overloads;
+    private int grantedForOverload;
+
     private int failedStarts;
     private long failedAt;
 
@@ -24,18 +31,20 @@ final class Growth {
      * Creates the state of a pool without threads.
      *
      * @param promptThreads so many threads start at once. Beyond them, one may start when no task has ended for a moment, two after the next such
-     *     moment, then four and so on. So slow tasks share their threads, and tasks that wait for later ones soon all have one.
+     *     moment, then four and so on. So slow tasks share their threads, and tasks that wait for later ones soon all have one. Further
+     *     threads also start while tasks arrive faster than they end, since their wait would otherwise grow without a bound.
      */
     Growth(int promptThreads, long now) {
         this.promptThreads = promptThreads;
         progressAt = now;
+        countedAt = now - 2 * SECOND_NANOS;
     }
 
-    /** Returns whether a pool with so many threads may start another one, which it then has to do. */
-    boolean admits(int threads, long now) {
+    /** Returns whether a pool with so many threads and waiting tasks may start another thread, which it then has to do. */
+    boolean admits(int threads, int waitingTasks, long now) {
         if (isPaused(now)) {
             return false;
-        } else if (threads < promptThreads) {
+        } else if (threads < promptThreads || admitsForOverload(waitingTasks, now)) {
             return true;
         }
         if (granted == 0) {
@@ -48,6 +57,24 @@ final class Growth {
             progressAt = now;
         }
         granted--;
+        return true;
+    }
+
+    /* Four threads start after a second in which the queue has grown, eight after the next such second, and so on. A burst only makes it grow
+     * once. The pool asks in every moment while a task waits, so an older count is that of an earlier queue. */
+    private boolean admitsForOverload(int waitingTasks, long now) {
+        long age = now - countedAt;
+        if (age >= SECOND_NANOS) {
+            boolean hasGrown = waitingTasks > countedTasks && age < 2 * SECOND_NANOS;
+            overloads = hasGrown ? Math.min(overloads + 1, MOST_DOUBLINGS) : 0;
+            grantedForOverload = hasGrown ? 2 << overloads : 0;
+            countedAt = now;
+            countedTasks = waitingTasks;
+        }
+        if (grantedForOverload == 0) {
+            return false;
+        }
+        grantedForOverload--;
         return true;
     }
 

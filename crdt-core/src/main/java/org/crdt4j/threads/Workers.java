@@ -145,7 +145,7 @@ public final class Workers implements Executor {
 
     /**
      * Returns a pool that completes futures, and so runs the stages of the application, of which there can be any number. Beyond 32 threads it
-     * grows only while no task ends. If no thread can be started, it borrows the one that the {@linkplain #shared shared pool} keeps.
+     * grows only while no task ends, or while its queue keeps growing. If no thread can be started, it borrows the one that the {@linkplain #shared shared pool} keeps.
      */
     public static Workers forFutures(String name, ThreadFailure failure) {
         Workers pool = new Workers(name, Integer.MAX_VALUE, failure, Kind.FOR_FUTURES, KEEP_ALIVE_NANOS, null);
@@ -333,7 +333,7 @@ public final class Workers implements Executor {
             sleeper.isCalled = true;
             LockSupport.unpark(sleeper.thread);
             return false;
-        } else if (growth.admits(threads, System.nanoTime())) {
+        } else if (growth.admits(threads, tasks.size(), System.nanoTime())) {
             isThreadOnItsWay = true;
             threads++;
             return true;

@@ -18,7 +18,11 @@ final class GrowthTest {
     private int threads;
 
     private int threadsAt(long now) {
-        while (growth.admits(threads, now)) {
+        return threadsAt(now, 1);
+    }
+
+    private int threadsAt(long now, int waitingTasks) {
+        while (growth.admits(threads, waitingTasks, now)) {
             threads++;
         }
         return threads;
@@ -47,6 +51,18 @@ final class GrowthTest {
     }
 
     @Test
+    void whileTheQueueGrows_eachSecondAddsTwiceAsMany_butNotWhileItShrinks() {
+        List<Integer> counts = new ArrayList<>();
+        long now = 0;
+        for (int waitingTasks : List.of(1, 140, 260, 370, 300, 200, 210)) {
+            growth.taskEnded(0, now);
+            counts.add(threadsAt(now, waitingTasks));
+            now += Growth.SECOND_NANOS;
+        }
+        assertEquals(List.of(4, 8, 16, 32, 32, 32, 36), counts);
+    }
+
+    @Test
     void shortTasksOnTheAddedThreads_doNotEndTheDoubling() {
         for (int moment = 0; moment < 5; moment++) {
             threadsAt(moment * MOMENT_NANOS);
@@ -60,7 +76,7 @@ final class GrowthTest {
         List<Long> attempts = new ArrayList<>();
         for (long millis = 0; millis < 5_000; millis++) {
             long now = TimeUnit.MILLISECONDS.toNanos(millis);
-            if (growth.admits(0, now)) {
+            if (growth.admits(0, 1, now)) {
                 assertEquals(attempts.isEmpty(), growth.startFailed(now));
                 attempts.add(millis);
             }
@@ -68,8 +84,8 @@ final class GrowthTest {
         assertEquals(List.of(0L, 50L, 150L, 350L, 750L, 1_550L, 3_150L, 4_750L), attempts);
 
         long end = TimeUnit.SECONDS.toNanos(5);
-        assertFalse(growth.admits(0, end));
+        assertFalse(growth.admits(0, 1, end));
         growth.threadStarted();
-        assertTrue(growth.admits(1, end));
+        assertTrue(growth.admits(1, 1, end));
     }
 }
