@@ -116,7 +116,9 @@ record RestoreCheck(Hub hub, Watch watch, LoadedSpace loaded) {
             return false;
         }
         hub.warn("a device has changes that the database has lost, so it was restored: all processes take new replica"
-                + " IDs now. After the next restore, run 'delete from crdt_identity' before they start");
+                + " IDs now. Devices can still differ from the server in spaces that were changed since the restore,"
+                + " above all if release 1.4.0 took part. After the next restore, run 'delete from crdt_identity'"
+                + " before the processes start");
         hub.spaces.verifyLease(loaded);
         return true;
     }
