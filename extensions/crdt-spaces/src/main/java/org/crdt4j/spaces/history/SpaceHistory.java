@@ -178,7 +178,9 @@ public final class SpaceHistory {
     /**
      * Gives all objects the values of an earlier version, and waits until that is stored. This is one new change: listeners and other processes get
      * it like any other, concurrent edits merge with it, and it can be undone by another restore. If it is refused, nothing is changed.
-     * Restores of one space take turns, also among processes, so two restores of one version count once.
+     * Restores of one space take turns, also among processes, so two restores of one version count once. If a process is killed during its
+     * restore, the next restore of that space can wait until the {@code lease} of that process has ended, 30 s by default. It waits at most for
+     * the {@code patience}, and then throws a {@code StoreException} and has changed nothing. Other changes do not wait.
      *
      * <p>These types cannot be restored: grow-only types, two-phase sets, bounded counters, maximum, minimum and stage registers, expiring maps, logs,
      * sketches, operation-based types such as trees, and types of the application. All others can, also when they are nested, and so can Yjs documents.
