@@ -68,6 +68,23 @@ final class WorkAfterRestoreTest {
     }
 
     @Test
+    void aRemovalThatIsBroughtBackWithItsElementRemovesIt() {
+        stored(office, () -> office.set("tools").add("brush"));
+        Server restored = serverOf(Devices.backup(database));
+        Device ann = devices.device("ann", server);
+        Space space = ann.synced("s");
+        stored(office, () -> office.set("tools").add("tape"));
+        Line.until(() -> space.set("tools").contains("tape"));
+        done(space.sync().confirm(() -> space.set("tools").remove("tape")));
+        ann.goOffline("s");
+        ann.cable().leadTo(restored.endpoint());
+        ann.goOnline();
+        done(space.sync().confirm(() -> space.set("tools").add("saw")));
+
+        assertEquals(Set.of("brush", "saw"), restored.space("s").set("tools").snapshot());
+    }
+
+    @Test
     void revokedWorkDoesNotWaitForLostNotesOfTheLibrary() {
         Server restored = serverOf(backupBeforeNotes());
         Device ann = devices.device("ann", server);
