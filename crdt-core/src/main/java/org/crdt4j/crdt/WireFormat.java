@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.crdt4j.causality.CausalContext;
@@ -311,8 +312,15 @@ public interface WireFormat<T> {
                 List<Dot> dots = new ArrayList<>(size);
                 List<V> values = new ArrayList<>(size);
                 for (int index = 0; index < size; index++) {
-                    dots.add(readDotAfter(index == 0 ? null : dots.get(index - 1), in));
+                    dots.add(readDotAfter(index == 0 || in.renamesDots() ? null : dots.get(index - 1), in));
                     values.add(value.read(in));
+                }
+                if (in.renamesDots()) {
+                    Map<Dot, V> sorted = new TreeMap<>();
+                    for (int index = 0; index < size; index++) {
+                        sorted.put(dots.get(index), values.get(index));
+                    }
+                    return DotFun.of(new ArrayList<>(sorted.keySet()), new ArrayList<>(sorted.values()));
                 }
                 return DotFun.of(dots, values);
             }
