@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +23,18 @@ public final class CollisionGuard {
     public static final int LIMIT = Collisions.MAX_EQUAL_HASHES;
 
     private final Predicate<Object> contains;
+    private final @Nullable IntUnaryOperator count;
     private final Probe probe = new Probe();
 
     /** Creates the guard of a table, given its test for a key. */
     public CollisionGuard(Predicate<Object> contains) {
+        this(contains, null);
+    }
+
+    /** Creates the guard of a table that may have tombstones, given its test for a present key and its count of such keys with a hash code. */
+    public CollisionGuard(Predicate<Object> contains, @Nullable IntUnaryOperator count) {
         this.contains = contains;
+        this.count = count;
     }
 
     /* A key that equals none. A table that looks for it compares it with every key of its hash code, so no table has to count them. */
@@ -88,23 +96,30 @@ public final class CollisionGuard {
         return !contains.test(probe) && probe.comparisons + more > LIMIT;
     }
 
-    /* A table in layers compares a key several times, and also compares removed keys. */
     private void checkExactly(int hash, Collection<?> keys) {
         List<Object> added = new ArrayList<>(keys);
         added.removeIf(key -> key.hashCode() != hash);
+        int room = LIMIT - (count != null ? count.applyAsInt(hash) : countAtMost(hash, added.size()));
+        if (added.size() <= room) {
+            return;
+        }
+        Set<Object> absent = new HashSet<>();
+        for (Object key : added) {
+            if (!contains.test(key) && absent.add(key) && absent.size() > room) {
+                throw Collisions.refusal();
+            }
+        }
+    }
+
+    /* A table in layers compares a key several times, and also compares removed keys. The result may be too high if it still leaves room. */
+    private int countAtMost(int hash, int more) {
         Probe collecting = new Probe();
         Set<Object> met = Collections.newSetFromMap(new IdentityHashMap<>());
         collecting.hash = hash;
         collecting.met = met;
-        if (contains.test(collecting) || met.size() + added.size() <= LIMIT) {
-            return;
+        if (contains.test(collecting) || met.size() + more <= LIMIT) {
+            return met.size();
         }
-        Set<Object> all = new HashSet<>();
-        met.stream().filter(contains).distinct().limit(LIMIT).forEach(all::add);
-        for (Object key : added) {
-            if (!contains.test(key) && all.add(key) && all.size() > LIMIT) {
-                throw Collisions.refusal();
-            }
-        }
+        return (int) met.stream().filter(contains).distinct().limit(LIMIT).count();
     }
 }

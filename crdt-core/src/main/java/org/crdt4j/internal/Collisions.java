@@ -35,7 +35,8 @@ public final class Collisions {
 
     static LimitExceededException refusal() {
         return new LimitExceededException("more than " + MAX_EQUAL_HASHES
-                + " keys or elements with the same hash code: give their class a better hashCode");
+                + " keys or elements with the same hash code: give their class a better hashCode,"
+                + " or use a string or a Comparable record in their place");
     }
 
     /** Returns whether building a hash table of these keys would take excessively long. */

@@ -88,7 +88,8 @@ public final class OpRemoveWinsSet<E>
      */
     @CheckReturnValue
     public Operation<E> add(E element) {
-        storeOf(kernel()).checkRoomFor(Objects.requireNonNull(element, "element"));
+        storeOf(kernel())
+                .checkRoomFor(Objects.requireNonNull(element, "element"), (listed, events) -> events.isThere());
         return preparation().note(new Add<>(element, dotsOf(kernel(), element)));
     }
 

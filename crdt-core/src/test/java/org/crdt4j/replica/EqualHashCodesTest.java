@@ -17,6 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpCounterMap;
@@ -28,6 +29,7 @@ import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A replica refuses its own write of one more key with a hash code that 1,024 keys have, and accepts such keys from others. */
@@ -70,6 +72,10 @@ class EqualHashCodesTest {
                 new Write(
                         "mapOf",
                         (to, key) -> to.mapOf("x", AddWinsSet.<Object>type()).update(key, set -> set.add(1))),
+                new Write(
+                        "mapOf of counters",
+                        (to, key) ->
+                                to.mapOf("x", ResettableCounter.type()).update(key, counter -> counter.increment(1))),
                 new Write(
                         "nested",
                         (to, key) -> to.mapOf("x", AddWinsSet.<Object>type()).update(1, set -> set.add(key))),
@@ -117,6 +123,62 @@ class EqualHashCodesTest {
         kind.write.accept(replica, key(0));
         kind.write.accept(replica, List.of(1, 2));
         assertFalse(before.covers(replica.version()));
+    }
+
+    static Stream<Arguments> removals() {
+        Map<String, BiConsumer<ReplicaObjects, Object>> removals = Map.of(
+                "removeWinsSet", (from, key) -> from.removeWinsSet("x").remove(key),
+                "lastWriterWinsSet", (from, key) -> from.lastWriterWinsSet("x").remove(key),
+                "twoPhaseSet", (from, key) -> from.twoPhaseSet("x").remove(key),
+                "map", (from, key) -> from.map("x").remove(key),
+                "expiringMap", (from, key) -> from.expiringMap("x").remove(key),
+                "counterMap", (from, key) -> from.counterMap("x").remove(key),
+                "mapOf of counters",
+                        (from, key) -> from.mapOf("x", ResettableCounter.type()).remove(key),
+                "OpRemoveWinsSet",
+                        (from, key) -> from.operations("x", OpRemoveWinsSet.<Object>type())
+                                .update(it -> it.remove(key)),
+                "OpLastWriterWinsMap",
+                        (from, key) -> from.operations("x", OpLastWriterWinsMap.<Object, Object>type())
+                                .update(it -> it.remove(key)));
+        return writes().filter(kind -> removals.containsKey(kind.name))
+                .map(kind -> Arguments.of(kind, removals.get(kind.name)));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("removals")
+    void tombstones_doNotCount(Write kind, BiConsumer<ReplicaObjects, Object> remove) {
+        InMemoryStorage storage = new InMemoryStorage();
+        Replica peer = Replica.builder("peer").open();
+        try (Replica replica = Replica.builder("grid").storage(storage).open()) {
+            keys(0, LIMIT).forEach(key -> kind.write.accept(replica, key));
+            for (int index = 0; index < 10; index++) {
+                Object next = key(LIMIT + index);
+                remove.accept(replica, key(index));
+                replica.update(tx -> kind.write.accept(tx, next));
+            }
+            assertThrows(LimitExceededException.class, () -> kind.write.accept(replica, key(2 * LIMIT)));
+            remove.accept(replica, key(10));
+            Talk.among(replica, peer);
+            replica.checkpoint();
+        }
+        try (Replica again = Replica.builder("grid").storage(storage).open()) {
+            for (Replica replica : List.of(again, peer)) {
+                kind.write.accept(replica, key(2 * LIMIT));
+                assertThrows(LimitExceededException.class, () -> kind.write.accept(replica, key(3 * LIMIT)));
+            }
+        }
+    }
+
+    @Test
+    void removedKeyThatReturns_needsRoom() {
+        ReplicatedMap<Object, Object> map = Replica.builder("grid").open().map("x");
+        map.remove(key(LIMIT));
+        keys(1, LIMIT).forEach(key -> map.put(key, 1));
+        String message = assertThrows(LimitExceededException.class, () -> map.putAll(Map.of(key(0), 1, key(LIMIT), 1)))
+                .getMessage();
+        assertTrue(message.contains("a string or a Comparable record"), message);
+        assertEquals(LIMIT - 1, map.size());
     }
 
     @Test
