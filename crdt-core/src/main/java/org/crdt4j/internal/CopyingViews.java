@@ -149,6 +149,12 @@ final class CopyingViews {
             return new Mapped<>(stored.iterator(), copy);
         }
 
+        /* A stored collection may print itself in another order than it iterates, so that equal ones look the same. */
+        @Override
+        public String toString() {
+            return stored.toString();
+        }
+
         private Object writeReplace() {
             return Collections.unmodifiableSet(new LinkedHashSet<>(this));
         }
@@ -218,6 +224,11 @@ final class CopyingViews {
         @Override
         public @Nullable V remove(@Nullable Object key) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public String toString() {
+            return stored.toString();
         }
 
         private Object writeReplace() {
