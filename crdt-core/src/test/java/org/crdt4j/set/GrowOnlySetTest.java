@@ -16,6 +16,7 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
+import org.crdt4j.internal.CollisionGuard;
 import org.junit.jupiter.api.Test;
 
 class GrowOnlySetTest {
@@ -122,7 +123,9 @@ class GrowOnlySetTest {
     /* counts calls instead of time: the cost of one element must not depend on the size of the set */
     @Test
     void oneElement_takesTheSameWorkWhateverTheSize() {
-        assertEquals(workOfOne(100), workOfOne(100_000));
+        int work = workOfOne(100_000);
+        assertEquals(workOfOne(CollisionGuard.LIMIT), work);
+        assertEquals(workOfOne(100) + 1, work, "a set below the limit on equal hash codes saves one call of hashCode");
     }
 
     private static int workOfOne(int size) {

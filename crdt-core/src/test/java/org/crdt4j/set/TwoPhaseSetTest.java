@@ -17,6 +17,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
+import org.crdt4j.internal.CollisionGuard;
 import org.crdt4j.set.GrowOnlySetTest.Counted;
 import org.crdt4j.set.TwoPhaseSet.Phases;
 import org.junit.jupiter.api.Test;
@@ -157,7 +158,9 @@ class TwoPhaseSetTest {
     /* counts calls instead of time: the cost of one element must not depend on the size of the set */
     @Test
     void oneElement_takesTheSameWorkWhateverTheSize() {
-        assertEquals(workOfOne(100), workOfOne(100_000));
+        int work = workOfOne(100_000);
+        assertEquals(workOfOne(CollisionGuard.LIMIT), work);
+        assertEquals(workOfOne(100) + 1, work, "a set below the limit on equal hash codes saves one call of hashCode");
     }
 
     private static int workOfOne(int size) {
