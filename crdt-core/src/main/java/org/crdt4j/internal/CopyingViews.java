@@ -192,7 +192,8 @@ final class CopyingViews {
 
         @Override
         public @Nullable V get(@Nullable Object key) {
-            return copies.<@Nullable V>valueOf(stored.get(key));
+            V value = stored.get(key);
+            return value == null ? null : copies.valueOf(value);
         }
 
         @Override
