@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.released;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +42,11 @@ public final class CollectionWorkload implements Workload {
             @MergeAs(Kind.SET) Set<String> goods) {}
 
     private static final String TREE = "large tree";
+    private static final String RECORD = "large record";
+
+    /* The method came with the mark of a record. Earlier releases report the mark as an empty field. */
+    private static final boolean HIDES_MARK = Arrays.stream(Document.class.getMethods())
+            .anyMatch(method -> method.getName().equals("updateIfPresent"));
 
     private final Map<Object, Object> parents = new HashMap<>();
     private final Map<Object, Object> names = new HashMap<>();
@@ -47,7 +54,9 @@ public final class CollectionWorkload implements Workload {
     /** The releases report each operation of a tree, today's version combines those that arrive together. Both must build the same tree. */
     @Override
     public Object effectOf(String object, List<Object> changes) {
-        if (!object.equals(TREE)) {
+        if (object.equals(RECORD) && !HIDES_MARK) {
+            return withoutMark(changes);
+        } else if (!object.equals(TREE)) {
             return changes;
         }
         for (Object each : changes) {
@@ -64,6 +73,26 @@ public final class CollectionWorkload implements Workload {
             change.renamed().forEach(node -> names.put(node.id(), node.after()));
         }
         return List.of(parents, names);
+    }
+
+    private static List<Object> withoutMark(List<Object> changes) {
+        List<Object> others = new ArrayList<>();
+        for (Object each : changes) {
+            @SuppressWarnings("unchecked") // only read
+            MapChange<Object, Object> change = (MapChange<Object, Object>) each;
+            MapChange<Object, Object> rest = new MapChange<>(
+                    withoutMark(change.added()), withoutMark(change.updated()), withoutMark(change.removed()));
+            if (rest.equals(change) || !rest.equals(new MapChange<>(Map.of(), Map.of(), Map.of()))) {
+                others.add(rest);
+            }
+        }
+        return others;
+    }
+
+    private static Map<Object, Object> withoutMark(Map<Object, Object> paths) {
+        Map<Object, Object> others = new HashMap<>(paths);
+        others.keySet().removeIf(path -> Subjects.text(path).equals("([#copy:@written] MULTI_VALUE)"));
+        return others;
     }
 
     @Override
@@ -84,7 +113,7 @@ public final class CollectionWorkload implements Workload {
                 nestedMaps("nested maps").encodedAs(ObservedRemoveMap.of(LastWriterWinsMap.type())),
                 twiceNestedSets("nested sets").encodedAs(ObservedRemoveMap.of(ObservedRemoveMap.of(AddWinsSet.type()))),
                 document("large document").encodedAs(Document.type()),
-                shop("large record").encodedAs(Document.type()),
+                shop(RECORD).encodedAs(Document.type()),
                 log("large log").encodedAs(CausalLog.type()),
                 reservations("large reservations").encodedAs(Reservations.type()),
                 operationBasedSet("large op set"),

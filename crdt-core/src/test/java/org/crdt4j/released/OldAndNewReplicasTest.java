@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.util.List;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.document.Document;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -98,6 +100,16 @@ final class OldAndNewReplicasTest {
         byte[] audit = auditor.audit().orElseThrow();
         assertEquals(List.of(), old.receive(audit));
         assertEquals(List.of(), today.receive(audit));
+    }
+
+    @Test
+    void audit_findsNoDifferenceInRecordsOfAMap() {
+        Replica writer = EveryType.replica("writer").open();
+        writer.mapOf("places", Document.type())
+                .update("hall", place -> place.write(new EveryType.Place("Bern", 40, true)));
+        writer.deltasSince(VersionVector.empty()).forEach(old::receive);
+        assertEquals(writer.version().toText(), old.version());
+        assertEquals(List.of(), old.receive(writer.audit().orElseThrow()));
     }
 
     private void assertSame() {

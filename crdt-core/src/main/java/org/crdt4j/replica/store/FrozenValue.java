@@ -2,10 +2,13 @@
 package org.crdt4j.replica.store;
 
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.Crdt;
 import org.crdt4j.replica.types.TypeRow;
 import org.crdt4j.replica.types.TypeRows;
 import org.jspecify.annotations.Nullable;
@@ -24,23 +27,32 @@ public record FrozenValue(
 
     /** Takes a snapshot. The caller holds the replica's lock. If a copy can share the state, the value is computed later from that copy. */
     public static FrozenValue of(ObjectEntry<?, ?, ?> entry, ReplicaState state) {
+        return of(entry, state, live -> live.value());
+    }
+
+    /** Like {@link #of(ObjectEntry, ReplicaState)}, for the value that an audit compares. */
+    public static FrozenValue forAudit(ObjectEntry<?, ?, ?> entry, ReplicaState state) {
+        return of(entry, state, live -> live instanceof CausalCrdt<?, ?> causal ? causal.auditedValue() : live.value());
+    }
+
+    private static FrozenValue of(ObjectEntry<?, ?, ?> entry, ReplicaState state, Function<Crdt<?, ?>, Object> read) {
         boolean isShared = entry instanceof DotlessEntry
                 ? TypeRows.of(entry.crdt()).copying() == TypeRow.Copying.SHARED
                 : entry.canBeCopied();
         if (!isShared) {
-            return presentValue(entry);
+            return presentValue(entry, read);
         }
         Object content = entry.content();
         CausalContext clock = entry.clock().snapshot();
         Supplier<ObjectEntry<?, ?, ?>> copy =
                 () -> entry.with(content, new ObjectContext(state, new MutableCausalContext(clock)));
         return new FrozenValue(
-                () -> copy.get().crdt().value(), action -> copy.get().forEachVisibleDot(action), null);
+                () -> read.apply(copy.get().crdt()), action -> copy.get().forEachVisibleDot(action), null);
     }
 
-    private static FrozenValue presentValue(ObjectEntry<?, ?, ?> entry) {
+    private static FrozenValue presentValue(ObjectEntry<?, ?, ?> entry, Function<Crdt<?, ?>, Object> read) {
         try {
-            Object value = entry.hold(live -> live.value());
+            Object value = entry.hold(live -> read.apply(live));
             return new FrozenValue(() -> value, action -> {}, value);
         } catch (RuntimeException noValue) {
             Supplier<Object> refusal = () -> {
