@@ -73,6 +73,7 @@ final class ScenariosTest {
                 cluster.checkAgreement(first, second);
                 assertTrue(first.stats().displaced() > 0);
                 assertEquals(0, second.stats().displaced());
+                first.kill(); // close() would throw only if the displacement has met an unconfirmed change
             }
         }
     }

@@ -284,6 +284,9 @@ final class StatesTest {
             assertEquals(
                     second.<String>set("set").elements(),
                     first.<String>set("set").elements());
+            assertEquals(
+                    Reason.DISPLACED,
+                    assertThrows(KafkaObjectsException.class, first::close).reason());
         }
     }
 

@@ -2,6 +2,7 @@
 package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -55,14 +57,10 @@ final class StoredMarksTest {
         try (Admin admin = Admin.create(SharedBroker.properties());
                 Replica replica = Replica.builder("shop").open()) {
             createTopic(admin);
-            assertEquals(16, count(replica, 33));
+            assertEquals(16, count(replica, 33, reader -> {}));
             replica.exportTo(export);
             OffsetAndMetadata committed = committed(admin);
-            Uuid id = admin.describeTopics(List.of(topic))
-                    .allTopicNames()
-                    .get()
-                    .get(topic)
-                    .topicId();
+            Uuid id = idOfTopic(admin);
             Files.writeString(mark, committed.offset() + "\n" + committed.metadata() + "\n" + id + "\n");
         }
     }
@@ -84,7 +82,8 @@ final class StoredMarksTest {
             sell(List.of(false, true));
             deleteBefore(admin, 20);
 
-            assertEquals(26, count(replica, 55));
+            Uuid copy = idOfTopic(admin);
+            assertEquals(26, count(replica, 55, reader -> reader.acceptCopy(copy.toString())));
             assertEquals(new OffsetAndMetadata(55, mark.get(1)), committed(admin));
             admin.deleteTopics(List.of(topic)).all().get();
         }
@@ -98,18 +97,16 @@ final class StoredMarksTest {
         try (Replica replica = Replica.builder("shop").open()) {
             assertEquals(List.of(), replica.importFrom(export));
 
-            assertEquals(1, warningsAbout(new Uuid(7, 7), replica).size());
-            assertEquals(List.of(), warningsAbout(Uuid.fromString(mark(release).get(2)), replica));
+            check(Uuid.fromString(mark(release).get(2)), replica);
+            assertThrows(KafkaObjectsException.class, () -> check(new Uuid(7, 7), replica));
         }
     }
 
-    private List<String> warningsAbout(Uuid topicId, Replica replica) {
+    private void check(Uuid topicId, Replica replica) {
         var sold = replica.operations("sold", OpGrowOnlyCounter.type());
-        try (Logged logged = new Logged("the topic " + topic + " has the ID");
-                var identity = new TopicIdentity(
-                        new CountedLog(topic, topic, topic), sold, () -> Optional.of(topicId), () -> 0)) {
+        try (var identity =
+                new TopicIdentity(new CountedLog(topic, topic, topic), sold, () -> Optional.of(topicId), () -> 0)) {
             identity.check(true);
-            return logged.lines();
         }
     }
 
@@ -150,11 +147,20 @@ final class StoredMarksTest {
                 .get();
     }
 
-    private long count(Replica replica, long end) {
+    private Uuid idOfTopic(Admin admin) throws Exception {
+        return admin.describeTopics(List.of(topic))
+                .allTopicNames()
+                .get()
+                .get(topic)
+                .topicId();
+    }
+
+    private long count(Replica replica, long end, Consumer<TopicReader<?, ?>> beforePolling) {
         var sold = replica.operations("sold", OpGrowOnlyCounter.type());
         Properties kafka = SharedBroker.properties();
         kafka.put("group.id", topic);
         try (var reader = TopicReader.open(kafka, topic, sold)) {
+            beforePolling.accept(reader);
             Await.equal(end, () -> {
                 reader.poll(Duration.ofMillis(100), record -> OpGrowOnlyCounter::increment);
                 return sold.position(new SourcePartition(topic, 0));
