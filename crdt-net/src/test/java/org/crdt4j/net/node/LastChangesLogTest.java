@@ -42,7 +42,8 @@ final class LastChangesLogTest {
             replica.set("orders").add("tea");
             ending.accept(replica);
             node.close();
-            assertEquals(1, log.with("till: stops with", reason, remedy).size(), log::toString);
+            assertEquals(1, log.with("till: stops with", reason).size(), log::toString);
+            assertEquals(1, log.with("till: ", remedy).size(), log::toString);
         }
     }
 }
