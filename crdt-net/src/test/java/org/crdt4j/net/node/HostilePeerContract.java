@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** How a live node handles faulty and malicious peers: it counts and disconnects them, and continues to serve honest peers. */
 abstract class HostilePeerContract extends LiveNodes {
-    private static final NodeTimers LATE_AT_ONCE = PATIENT.withHandshake(Duration.ofMillis(400));
     private static final NodeTimers STALLED_SOON = PATIENT.withWrite(Duration.ofSeconds(1));
     private static final NodeLimits TIGHT = NodeLimits.standard()
             .withConnections(5, 4)
@@ -183,17 +182,24 @@ abstract class HostilePeerContract extends LiveNodes {
     @Test
     void crowdOfStrangers_isKeptSmall_andLeavesRoomAgain() throws Exception {
         Events seen = new Events();
-        GossipNode other = startAnother(new FakeReplica(4), LATE_AT_ONCE, seen);
+        // The node is apart from the honest pair, whose dials would take places in the handshake at any time.
+        GossipNode other = start(clock.drive(builder(new FakeReplica(4)), HostilePeerContract::late)
+                .limits(TIGHT)
+                .listener(seen));
+        start(new FakeReplica(5), other);
+        assertTrue(other.awaitPeers(1, TIMEOUT));
         List<RawPeer> crowd = new ArrayList<>();
         try {
-            // On a slow machine the first are closed before the last connect, so more are needed.
-            while (other.stats().rejects(RejectReason.TOO_MANY_PENDING) < 20) {
+            while (crowd.size() < 25) {
                 crowd.add(RawPeer.dial(transport(), other.address()));
             }
+            assertTrue(seen.awaitRejected(RejectReason.TOO_MANY_PENDING, 20));
+            clock.skip(SkippingClock.LIMIT);
             assertTrue(seen.awaitRejected(RejectReason.LATE_HANDSHAKE, 5));
             FakeReplica late = new FakeReplica(3);
             start(late, other);
             assertTrue(seen.awaitLinked(3, 1), "there is room again");
+            assertEquals(5, other.stats().rejects(RejectReason.LATE_HANDSHAKE));
         } finally {
             for (RawPeer one : crowd) {
                 one.close();
