@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
@@ -38,12 +39,12 @@ final class ConnectionFloodTest extends LiveNodes {
         Events events = new Events();
         GossipNode node = start(builder(victim).limits(limits).listener(events));
         assertTrue(start(honest, node).awaitPeers(1, TIMEOUT));
-        List<RawPeer> lingering = new ArrayList<>();
+        List<Transport.Connection> lingering = new ArrayList<>();
         int unanswered = 0;
         try {
             for (int i = 0; i < CONNECTIONS; i++) {
                 try {
-                    RawPeer stranger = RawPeer.dial(transport(), node.address());
+                    Transport.Connection stranger = transport().connect(node.address(), Duration.ofSeconds(30));
                     if (i < 1000) {
                         // Some stay open and send nothing.
                         lingering.add(stranger);
@@ -64,7 +65,7 @@ final class ConnectionFloodTest extends LiveNodes {
             assertTrue(node.stats().rejects(RejectReason.TOO_MANY_PENDING) > 0);
             assertEquals(1, node.peers().size());
         } finally {
-            for (RawPeer one : lingering) {
+            for (Transport.Connection one : lingering) {
                 one.close();
             }
         }
