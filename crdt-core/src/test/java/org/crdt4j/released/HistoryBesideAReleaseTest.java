@@ -48,12 +48,15 @@ class HistoryBesideAReleaseTest {
 
                 assertSame(notUpgraded, today, document);
                 assertSame(notUpgraded, released, document);
-                assertEquals(released.plain(document), today.plain(document), document);
+                /* That release knows no notes, so it shows the mark of a record as an empty field. */
+                String withoutMark = released.plain(document).replace("#copy:@written=[], ", "");
+                assertEquals(withoutMark, today.plain(document), document);
                 String expected = notUpgraded.plain(document);
                 if (first != second && !expected.contains("active=")) {
                     expected = "{active=false, " + expected.substring(1); // the release leaves out a written false
                 }
-                assertEquals(expected, today.plain(document), document);
+                /* A document without the mark keeps a cleared register as null, so that it does not look deleted. */
+                assertEquals(expected, today.plain(document).replaceAll("\\w+=null, ", ""), document);
             }
         }
     }
