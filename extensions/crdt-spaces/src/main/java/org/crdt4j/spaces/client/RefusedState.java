@@ -162,7 +162,8 @@ final class RefusedState {
                         Objects.requireNonNull(work.get(reason))))
                 .toList();
         UnsentQueue.Log next = state.without(reasons.keySet(), log.log(), concat(refusal.answer(), content), server);
-        UnsentNotes.write(client, track.space, new LogRead(store, track.space, 0));
+        /* The snapshot has the events that are not stored yet, so the notes need them too. */
+        UnsentNotes.write(client, track.space, loaded.generation().number(), reader -> log.changes());
         LastStep step = new LastStep(
                 LastStep.of(lastStep).number() + 1, client.device.time().instant(), CausalContext.empty());
         /*

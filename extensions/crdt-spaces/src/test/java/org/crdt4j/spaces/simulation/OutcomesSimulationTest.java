@@ -150,6 +150,13 @@ final class OutcomesSimulationTest {
         assertEquals(Optional.empty(), tell(780_000_626, step -> true).map(Failure::cause));
     }
 
+    /** In these stories, a rule refuses a first upload twice, the second time with a confirmation set or a tree that others have changed. */
+    @Test
+    void workOfASecondRefusalLacksTheContentOfOthers() {
+        assertEquals(Optional.empty(), tell(790_000_991, step -> true).map(Failure::cause));
+        assertEquals(Optional.empty(), tell(790_001_157, step -> true).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }
