@@ -61,8 +61,7 @@ final class InitialUploads {
      * and their device may have withdrawn them since it made the upload. Other devices would then have more under the same event.
      */
     void checkState(CheckedUpload upload) {
-        if (!offered.isEmpty()
-                && upload.repeatsChanges()
+        if (upload.repeatsChanges()
                 && !ReplicaHost.of(loaded.replica()).initial().contentIn(upload).isEmpty()) {
             throw new Exchange.Decline(Frame.Why.LATER);
         }
