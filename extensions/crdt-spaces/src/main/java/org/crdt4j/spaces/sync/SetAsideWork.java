@@ -49,6 +49,8 @@ import org.crdt4j.replica.ReplicaObjects;
  *   <li>The earlier change removes a part of a text, a list, a counter, a remove-wins set or a document, and is refused or discarded. The later
  *       one deletes, resets or clears all of it.
  *   <li>The earlier change inserts rich text, and the later one formats only that text.
+ *   <li>The earlier change inserts rich text, and is held back. The later one formats a range that begins or ends in that text, or ends directly
+ *       before it.
  *   <li>Both append to one causal log, and the earlier change is held back.
  *   <li>Both change one operation-based object, and the earlier change is refused. The later one overwrites or removes its value, or inserts beside
  *       its elements.

@@ -66,11 +66,24 @@ final class Author {
         } else if (target != null && kind < 6 && place.canMove()) {
             place.move(objects, target);
             change.needs.add(target.item.change);
+            if (place.is(Place.Trait.MARKS)) {
+                followNextCharacter(change, objects, target);
+            }
             record(change, target, "moves " + target.item);
         } else if (!place.is(COUNTS) || place.edits.size() < Edit.MOST_AMOUNTS) {
             Edit item = place.is(ITEMS) && target != null && kind < 15 ? target.item : null;
             write(change, objects, place, sort, item, choice);
         }
+    }
+
+    /* A mark that went ahead of the character before which it ends would later cover that character too. */
+    private static void followNextCharacter(Change change, ReplicaObjects objects, Edit marked) {
+        List<Integer> text = marked.place.read(objects);
+        int next = text.indexOf(marked.number) + 1;
+        marked.place.edits.stream()
+                .filter(edit -> next < text.size() && edit.number == text.get(next))
+                .filter(edit -> edit.author.equals(change.author))
+                .forEach(edit -> change.follows.add(edit.change));
     }
 
     /** Returns the edits of a place that a replica shows, oldest first. */

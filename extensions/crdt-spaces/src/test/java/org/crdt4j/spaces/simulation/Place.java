@@ -37,6 +37,8 @@ final class Place<T> {
         ITEMS,
         /** Its items are nodes of a tree: a title is the name of a node, and a remark is a child. */
         NODES,
+        /** Its moves are marks, each of which ends before the next character. */
+        MARKS,
         /** A change builds on all earlier ones, as in a log or an operation-based object. */
         CHAINED,
         /** It cannot drop content, so it keeps removed values and each variant of its initial content. */

@@ -308,7 +308,8 @@ final class Places {
                         (it, edit) -> it.insert(edit.position(it.length()), edit.letter()),
                         it -> it.toString())
                 .removing((it, edit) -> atLetter(it.toString(), edit, it::delete))
-                .moving((it, edit) -> atLetter(it.toString(), edit, (from, to) -> it.mark(from, to, "bold", true)));
+                .moving((it, edit) -> atLetter(it.toString(), edit, (from, to) -> it.mark(from, to, "bold", true)))
+                .with(Place.Trait.MARKS);
         alone(
                         "expiringMap",
                         ReplicaObjects::expiringMap,

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import org.crdt4j.crdt.Passage;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
@@ -136,6 +137,27 @@ final class ValidEditsTest {
                 List.of(new Task("a", LARGE)),
                 office().document("plan").read(Plan.class).tasks());
         assertEquals(List.of(Set.of("plan", "price")), setAside());
+    }
+
+    @Test
+    void aMarkThatEndsBeforeHeldBackTextWaitsAndDoesNotCoverIt() {
+        beginWith(space -> space.richText("page").insert(0, "Title"));
+        space().update(tx -> {
+            tx.list("photos").add(LARGE);
+            tx.richText("page").insert(5, " and text");
+        });
+        space().richText("page").mark(0, 5, "bold", true);
+        send();
+        assertEquals(
+                List.of(new Passage("Title", Map.of())),
+                office().richText("page").passages());
+
+        sendToALargerServer();
+
+        assertEquals(
+                List.of(new Passage("Title", Map.of("bold", true)), new Passage(" and text", Map.of())),
+                office().richText("page").passages());
+        assertEquals(List.of(), setAside());
     }
 
     @Test
