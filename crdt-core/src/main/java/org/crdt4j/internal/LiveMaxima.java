@@ -3,10 +3,11 @@ package org.crdt4j.internal;
 
 import java.math.BigInteger;
 import java.util.Arrays;
+import org.crdt4j.serial.StoredByFields;
 import org.jspecify.annotations.Nullable;
 
 /** {@link Maxima} that grow in place. A {@link #snapshot} and the next change after it together copy the table once or twice. Not thread-safe. */
-public final class LiveMaxima {
+public final class LiveMaxima implements StoredByFields {
 
     /* Key columns are replaced, never modified, so that tables can share them. snapshot is the table that currently shares the values, or
      * null. If the keys are equal, a join takes three passes without branches: compare the keys, check whether any count of the other table
@@ -25,7 +26,9 @@ public final class LiveMaxima {
     private int @Nullable [] lows;
     private long[] values;
     private @Nullable Maxima snapshot;
-    private @Nullable NewRows added;
+
+    /* The other fields are a format that Kryo has stored, so it gets a table without such rows. */
+    private transient @Nullable NewRows added;
 
     /** Creates a copy of a table. */
     public LiveMaxima(Maxima table) {
@@ -55,6 +58,11 @@ public final class LiveMaxima {
         LiveMaxima all = new LiveMaxima(columns);
         all.merge(added.table());
         return all.snapshot();
+    }
+
+    @Override
+    public LiveMaxima withAllInFields() {
+        return added == null ? this : new LiveMaxima(snapshot());
     }
 
     /** Returns the number of rows. */

@@ -54,7 +54,39 @@ public final class VersionedCrdtSerializer extends Serializer<Object> {
             protected @Nullable Serializer getDefaultSerializerForAnnotatedType(Class type) {
                 return FieldFormat.isKeptFor(type) ? null : super.getDefaultSerializerForAnnotatedType(type);
             }
+
+            @Override
+            @SuppressWarnings({"rawtypes", "unchecked"}) // Kryo declares the method so
+            public Serializer getDefaultSerializer(Class type) {
+                Serializer fields = super.getDefaultSerializer(type);
+                return StoredByFields.class.isAssignableFrom(type) ? new AllInFields(fields) : fields;
+            }
         };
+    }
+
+    /* Gives the usual serializer an instance whose fields have all of the content. */
+    private static final class AllInFields extends Serializer<Object> {
+
+        private final Serializer<Object> fields;
+
+        AllInFields(Serializer<Object> fields) {
+            this.fields = fields;
+        }
+
+        @Override
+        public void write(Kryo kryo, Output output, Object instance) {
+            fields.write(kryo, output, ((StoredByFields) instance).withAllInFields());
+        }
+
+        @Override
+        public Object read(Kryo kryo, Input input, Class<?> type) {
+            return fields.read(kryo, input, type);
+        }
+
+        @Override
+        public Object copy(Kryo kryo, Object instance) {
+            return fields.copy(kryo, ((StoredByFields) instance).withAllInFields());
+        }
     }
 
     @Override

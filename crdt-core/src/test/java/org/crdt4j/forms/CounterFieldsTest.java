@@ -3,36 +3,50 @@ package org.crdt4j.forms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
-import java.util.HashSet;
+import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.io.Input;
+import com.esotericsoftware.kryo.io.Output;
+import com.esotericsoftware.kryo.serializers.FieldSerializer;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import org.crdt4j.counter.GrowOnlyCounter;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.PnCounter;
+import org.crdt4j.internal.LiveMaxima;
+import org.crdt4j.serial.CrdtSerializer;
+import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.junit.jupiter.api.Test;
 
-/** Gson writes a counter field by field, and refuses it if a field has a class of the JDK that it has to open. */
-class CounterFieldsTest {
+/** A Kryo with the field format stores the table of a counter by its fields, whatever the number of its writers. */
+final class CounterFieldsTest {
+
+    private final Kryo kryo = OldKryoProgram.configured(CrdtSerializer.newKryoWithFieldFormat());
 
     @Test
-    void counters_reachNoExceptionClass() {
-        Set<Class<?>> reached = new HashSet<>();
-        collect(PnCounter.class, reached);
-        collect(GrowOnlyCounter.class, reached);
+    void table_hasTheFieldsThatEarlierReleasesHaveStored() {
+        var fields = new FieldSerializer<>(kryo, LiveMaxima.class).getFields();
+
         assertEquals(
-                List.of(),
-                reached.stream().filter(Throwable.class::isAssignableFrom).toList());
+                List.of("highs", "lows", "snapshot", "values", "width"),
+                Arrays.stream(fields).map(field -> field.getField().getName()).toList());
     }
 
-    private static void collect(Class<?> type, Set<Class<?>> reached) {
-        if (reached.add(type) && !type.isInterface() && type.getName().startsWith("org.crdt4j.")) {
-            collect(type.getSuperclass(), reached);
-            for (Field field : type.getDeclaredFields()) {
-                if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
-                    collect(field.getType(), reached);
-                }
-            }
+    @Test
+    void counter_isWrittenAndCopiedWithItsNewestWriters() {
+        var versioned = VersionedCrdtSerializer.newKryoWithFieldFormat();
+        versioned.setRegistrationRequired(false);
+        versioned.setInstantiatorStrategy(
+                new com.esotericsoftware.kryo.kryo5.objenesis.strategy.StdInstantiatorStrategy());
+        PnCounter counter = new PnCounter(ReplicaId.of(1));
+        for (long writers = 1; writers <= 100; writers++) {
+            counter.join(new PnCounter(ReplicaId.of(1 + writers)).increment(1));
+            Output out = new Output(256, -1);
+            kryo.writeObject(out, counter);
+
+            assertEquals(
+                    writers,
+                    kryo.readObject(new Input(out.toBytes()), PnCounter.class).value());
+            assertEquals(writers, kryo.copy(counter).value());
+            assertEquals(writers, versioned.copy(counter).value());
         }
     }
 }
