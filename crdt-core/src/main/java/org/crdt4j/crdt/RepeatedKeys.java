@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads keys that were distinct when they were written, and are equal now because their class has got an {@code equals}. They merge as if
- * different replicas had written them concurrently. A repeated key that consists only of strings, numbers and the like is damage, or
+ * different replicas had written them concurrently. A repeated key that consists only of simple values, such as strings and numbers, is damage, or
  * was changed after it was stored.
  */
 final class RepeatedKeys {
