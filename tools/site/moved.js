@@ -12,6 +12,19 @@ export const MOVED = {
 
 // These pages still exist, but no longer have these anchors.
 export const MOVED_SECTIONS = {
+  'docs/reference/compatibility.html': {
+    'from-130': 'docs/reference/compatibility.html#from-earlier-releases',
+    'from-120': 'docs/reference/compatibility.html#from-earlier-releases',
+    'from-110': 'docs/reference/compatibility.html#from-earlier-releases',
+    'from-100': 'docs/reference/compatibility.html#from-earlier-releases',
+    'from-older-releases': 'docs/reference/compatibility.html#from-earlier-releases',
+  },
+  'docs/extensions/upgrade.html': {
+    'from-130': 'docs/extensions/upgrade.html#from-earlier-releases',
+    'from-120': 'docs/extensions/upgrade.html#from-earlier-releases',
+    'from-110': 'docs/extensions/upgrade.html#from-earlier-releases',
+    'from-100': 'docs/extensions/upgrade.html#from-earlier-releases',
+  },
   'docs/eventual-consistency.html': {
     'ride-positions': 'docs/eventual-consistency.html#four-systems',
     'pending-payments': 'docs/eventual-consistency.html#four-systems',

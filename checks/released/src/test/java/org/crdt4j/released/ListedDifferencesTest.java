@@ -20,7 +20,8 @@ final class ListedDifferencesTest {
     @Test
     void eachDifference_hasItsUpgradeStep() throws IOException {
         String heading = "### From " + ReleasedVersion.last();
-        String steps = section(heading, Files.readString(Path.of("../../docs/reference/compatibility.md")))
+        String steps = tableOfBreaks()
+                + section(heading, Files.readString(Path.of("../../docs/reference/compatibility.md")))
                 + section(heading, Files.readString(Path.of("../../docs/extensions/upgrade.md")));
 
         List<String> unmet = Stream.of(ListedDifferences.ofApi(), ListedDifferences.ofResults())
@@ -33,9 +34,30 @@ final class ListedDifferencesTest {
         assertEquals(
                 List.of(),
                 unmet,
-                "The last column is \"step: WORDS\", with words from the section \"" + heading
-                        + "\" of compatibility.md or"
-                        + " upgrade.md, or \"no step: REASON\" if no program of the manual meets the difference.");
+                "The last column is \"step: WORDS\", with words from the changelog's table of breaks or from the section \""
+                        + heading + "\" of compatibility.md or upgrade.md. It is \"no step: REASON\" if no program of"
+                        + " the manual meets the difference.");
+    }
+
+    @Test
+    void eachEditOfTheManualsPrograms_isAStepOfTheChangelog() throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("programs.patch"));
+        String table = tableOfBreaks();
+
+        for (int index = 1; index < lines.size(); index++) {
+            String line = lines.get(index);
+            if (line.startsWith("diff ")) {
+                assertTrue(lines.get(index - 1).startsWith(STEP), () -> "No step stands above " + line);
+            } else if (line.startsWith(STEP)) {
+                assertTrue(isMet(line, table), () -> "The changelog's table of breaks lacks the " + line);
+            }
+        }
+    }
+
+    /* A release without breaks has no such table, and must not pass with that of an earlier one. */
+    private static String tableOfBreaks() throws IOException {
+        String changelog = Files.readString(Path.of("../../CHANGELOG.md"));
+        return section("### Breaks", changelog.substring(0, changelog.indexOf("\n## " + ReleasedVersion.last())));
     }
 
     @Test
