@@ -90,7 +90,6 @@ class ApplicationTestsTest {
             assertEquals(1, asia.expiringMap("workers").size());
 
             nanos.addAndGet(Duration.ofMinutes(6).toNanos());
-            asia.expire();
             assertEquals(0, asia.expiringMap("workers").size());
         }
     }

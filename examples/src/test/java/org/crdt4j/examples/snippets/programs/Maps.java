@@ -57,13 +57,11 @@ public class Maps {
     }
 
     static void afterARemoval() {
-        // snippet: maps-empty
         var prices = new LastWriterWinsMap<String, Integer>();
         prices.put("tea", 3);
         prices.remove("tea");
 
         System.out.println(prices.isEmpty()); // prints true
         System.out.println(prices.isStoreEmpty()); // prints false
-        // end
     }
 }
