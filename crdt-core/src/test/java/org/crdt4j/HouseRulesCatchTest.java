@@ -74,11 +74,11 @@ final class HouseRulesCatchTest {
     }
 
     @Test
-    void replicaThatUsesItsHostOrTheForwarder_isCaught() {
+    void packageBelowTheHost_isCaught() {
         assertCaught(
-                HouseRulesTest.theCoreDoesNotUseItsHost,
-                "package org.crdt4j.replica.host; public class Upper {}",
-                "package org.crdt4j.replica; class Curious { org.crdt4j.replica.host.Upper upper; }");
+                CoreAccess.onlyThroughTheHostOr(),
+                "package org.crdt4j.spaces.replica.upload; public class Lower {}",
+                hostDoing("Object type = org.crdt4j.spaces.replica.upload.Lower.class"));
     }
 
     @ParameterizedTest
@@ -97,8 +97,10 @@ final class HouseRulesCatchTest {
     void theHostAndListedInternals_areFine() {
         String source =
                 hostDoing("org.crdt4j.replica.Replica replica = org.crdt4j.replica.Replica.builder(null).open();"
-                        + " replica.trim(); org.crdt4j.replica.host.ReplicaHost.of(replica).housekeeping().heap()");
-        assertEquals(List.of(), violations(CoreAccess.onlyThroughTheHostOr("replica.Replica.trim"), source));
+                        + " replica.trim(); org.crdt4j.spaces.replica.host.Upper.stateOf(replica)");
+        String host = "package org.crdt4j.spaces.replica.host; public class Upper {"
+                + " public static Object stateOf(org.crdt4j.replica.Replica replica) { return replica.parts().state(); } }";
+        assertEquals(List.of(), violations(CoreAccess.onlyThroughTheHostOr("replica.Replica.trim"), source, host));
     }
 
     private static String hostDoing(String statement) {

@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 
-/** The rule for modules that host replicas: they use the API of the core, its package {@code replica.host}, and few other internals. */
+/**
+ * The rule for modules that host replicas. Only the packages below {@code spaces.replica} use the inside of a replica. All others use the API
+ * of the core, the package {@code spaces.replica.host}, and few other internals.
+ */
 public final class CoreAccess {
     private static final String ROOT = "org.crdt4j.";
-    private static final String OTHER_MODULES = ROOT + "(spaces|kafka)\\..*";
-    private static final String INNER_PACKAGES = ROOT + "(internal|platform|codec\\.kryo|replica\\..+)";
+    private static final String OTHER_MODULES = ROOT + "(spaces(?!\\.replica\\.)|kafka)\\..*";
+    private static final String INNER_PACKAGES = ROOT + "(internal|platform|codec\\.kryo|(spaces\\.)?replica\\..+)";
 
     private CoreAccess() {}
 
@@ -29,33 +32,37 @@ public final class CoreAccess {
      * @param others the other internals that are allowed: packages, types or members, without {@code org.crdt4j}
      */
     public static ArchRule onlyThroughTheHostOr(String... others) {
-        List<String> allowed = Stream.concat(Stream.of("replica.host"), Stream.of(others))
+        List<String> allowed = Stream.concat(Stream.of("spaces.replica.host"), Stream.of(others))
                 .map(name -> ROOT + name + ".")
                 .toList();
-        return classes().should(new ArchCondition<>("use no internals of the core but " + allowed) {
-            @Override
-            public void check(JavaClass type, ConditionEvents events) {
-                for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                    JavaClass target = dependency.getTargetClass().getBaseComponentType();
-                    if (isInternal(target) && isForbidden(target.getName())) {
-                        events.add(SimpleConditionEvent.violated(dependency, dependency.getDescription()));
+        return classes()
+                .that()
+                .resideOutsideOfPackage(ROOT + "spaces.replica..")
+                .should(new ArchCondition<>("use no internals of the core but " + allowed) {
+                    @Override
+                    public void check(JavaClass type, ConditionEvents events) {
+                        for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                            JavaClass target = dependency.getTargetClass().getBaseComponentType();
+                            if (isInternal(target) && isForbidden(target.getName())) {
+                                events.add(SimpleConditionEvent.violated(dependency, dependency.getDescription()));
+                            }
+                        }
+                        for (JavaAccess<?> access : type.getAccessesFromSelf()) {
+                            JavaMember member =
+                                    access.getTarget().resolveMember().orElse(null);
+                            if (member != null
+                                    && (member.isAnnotatedWith(InternalApi.class) || isInternal(member.getOwner()))
+                                    && isForbidden(member.getOwner().getName() + "." + member.getName())) {
+                                events.add(SimpleConditionEvent.violated(access, access.getDescription()));
+                            }
+                        }
                     }
-                }
-                for (JavaAccess<?> access : type.getAccessesFromSelf()) {
-                    JavaMember member = access.getTarget().resolveMember().orElse(null);
-                    if (member != null
-                            && (member.isAnnotatedWith(InternalApi.class) || isInternal(member.getOwner()))
-                            && isForbidden(member.getOwner().getName() + "." + member.getName())) {
-                        events.add(SimpleConditionEvent.violated(access, access.getDescription()));
-                    }
-                }
-            }
 
-            private boolean isForbidden(String name) {
-                return !name.matches(OTHER_MODULES)
-                        && allowed.stream().noneMatch((name.replace('$', '.') + ".")::startsWith);
-            }
-        });
+                    private boolean isForbidden(String name) {
+                        return !name.matches(OTHER_MODULES)
+                                && allowed.stream().noneMatch((name.replace('$', '.') + ".")::startsWith);
+                    }
+                });
     }
 
     private static boolean isInternal(JavaClass type) {

@@ -11,7 +11,6 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.EnumHistory;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaClasses;
 import org.junit.jupiter.api.Test;
 
 /** The cases of a sealed type follow their histories, whether or not the first version has registered them. */
@@ -160,7 +159,7 @@ class ChangedCasesTest {
         Replica newer = writing(histories(), newOrder(New.Speed.SLOW));
         Replica older = Replica.builder("older").open();
         var handle = older.document("order");
-        ReplicaClasses.uncheckedDeltasSince(newer, older.version()).forEach(older::receive);
+        newer.parts().uncheckedDeltasSince(older.version()).forEach(older::receive);
         assertEquals(Set.of(new Old.Pickup()), handle.read(Old.Order.class).offered());
         older.receive(newer.capabilities());
         assertEquals(oldOrder(Old.Speed.SLOW, -1), handle.read(Old.Order.class));

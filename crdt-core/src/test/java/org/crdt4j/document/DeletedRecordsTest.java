@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -365,9 +364,9 @@ final class DeletedRecordsTest extends TwoWriters {
         exchange();
         Replica deleted = RemovedRecordsTest.copyOf(madrid);
 
-        ReplicaHost.of(dublin).past().restore(whole, any -> true);
+        restore(dublin, whole);
         assertFound(edited);
-        ReplicaHost.of(dublin).past().restore(deleted, any -> true);
+        restore(dublin, deleted);
         assertFound(null);
     }
 }

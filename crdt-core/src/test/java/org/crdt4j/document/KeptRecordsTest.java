@@ -20,9 +20,8 @@ import java.util.stream.IntStream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaHeap;
 import org.crdt4j.replica.ReplicatedDocument;
-import org.crdt4j.replica.host.Housekeeping;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.inspect.HeapSize;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -242,11 +241,10 @@ final class KeptRecordsTest extends TwoWriters {
             exchange();
 
             for (Replica replica : List.of(dublin, madrid)) {
-                Housekeeping host = ReplicaHost.of(replica).housekeeping(); // its heap includes the recent messages
-                long withReads = host.heap();
-                host.dropKeptReads();
+                long withReads = ReplicaHeap.of(replica); // it includes the recent messages
+                ReplicaHeap.dropKeptReads(replica);
                 long heap = withReads
-                        - host.heap()
+                        - ReplicaHeap.of(replica)
                         + HeapSize.ofValue(replica.document("shared").read(Document::frozenStore));
                 assertTrue(heap < 500_000, () -> heap + " bytes after removal " + removals.indexOf(removal));
             }
@@ -261,15 +259,14 @@ final class KeptRecordsTest extends TwoWriters {
         Supplier<List<Album>> read = () -> List.of(
                 bob.read(Album.class),
                 albums.read("a", it -> it.read(Album.class)).orElseThrow());
-        Housekeeping host = ReplicaHost.of(madrid).housekeeping();
         List<Album> first = read.get();
         assertSame(first.get(1), read.get().get(1));
-        long counted = host.takeKeptBytes();
-        long heap = host.heap();
+        long counted = madrid.parts().state().takeKeptBytes();
+        long heap = ReplicaHeap.of(madrid);
 
-        host.dropKeptReads();
+        ReplicaHeap.dropKeptReads(madrid);
 
-        long freed = heap - host.heap();
+        long freed = heap - ReplicaHeap.of(madrid);
         assertTrue(freed > 600 * 24 && freed <= counted, () -> freed + " bytes freed, " + counted + " counted");
         assertEquals(first, read.get());
     }

@@ -26,7 +26,6 @@ import org.crdt4j.document.Checklists.Task;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.sequence.History;
 import org.junit.jupiter.api.Test;
 
@@ -329,8 +328,8 @@ class ListsByIdTest extends TwoWriters {
         dublin.deltasSince(earlier.version()).forEach(earlier::receive);
         bothHave(planOf(3, 4).with(3, Task::ticked));
 
-        ReplicaHost.of(dublin).past().restore(earlier, any -> true);
-        ReplicaHost.of(madrid).past().restore(earlier, any -> true);
+        restore(dublin, earlier);
+        restore(madrid, earlier);
         exchange();
 
         assertEquals(

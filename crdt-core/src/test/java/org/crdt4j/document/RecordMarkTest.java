@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -179,7 +178,7 @@ final class RecordMarkTest extends TwoWriters {
         ann.delete();
         exchange();
         assertEquals(List.of(true, true), heard);
-        ReplicaHost.of(madrid).past().restore(earlier, any -> true);
+        restore(madrid, earlier);
 
         assertEquals(Optional.of(none), bob.find(Route.class));
     }

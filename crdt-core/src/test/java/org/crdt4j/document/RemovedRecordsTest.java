@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -144,9 +143,9 @@ final class RemovedRecordsTest extends TwoWriters {
         assertAgreeOn(EMPTY);
         Replica removed = copyOf(madrid);
 
-        ReplicaHost.of(dublin).past().restore(whole, any -> true);
+        restore(dublin, whole);
         assertAgreeOn(Labels.of("pins"));
-        ReplicaHost.of(dublin).past().restore(removed, any -> true);
+        restore(dublin, removed);
         assertAgreeOn(EMPTY);
     }
 

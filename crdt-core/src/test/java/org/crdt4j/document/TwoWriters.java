@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
+import org.crdt4j.replica.listen.ObjectImage;
+import org.crdt4j.replica.types.Restoring;
 
 /** One document at two replicas, which see each other's changes only when they are told to. */
 abstract class TwoWriters {
@@ -23,6 +25,13 @@ abstract class TwoWriters {
     final void bothHave(Record record) {
         ann.write(record);
         exchange();
+    }
+
+    /** Gives the documents the values that they have at an earlier replica. */
+    static void restore(Replica replica, Replica earlier) {
+        ObjectImage.differing(replica.parts().images(), earlier.parts().images())
+                .forEach((is, was) -> replica.update(
+                        tx -> tx.object(is.name(), is.type()).update(live -> Restoring.restore(live, was.live()))));
     }
 
     final void assertAgreeOn(Record expected) {

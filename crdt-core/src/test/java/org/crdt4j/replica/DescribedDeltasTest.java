@@ -19,7 +19,6 @@ import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.op.OpAddWinsSet;
-import org.crdt4j.replica.host.ReplicaClasses;
 import org.crdt4j.replica.message.Message;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -152,8 +151,8 @@ final class DescribedDeltasTest {
     void uncheckedMessages_describeNothing() {
         Replica sender = open(1, RIGHT);
         sender.register("price").assign(PRICE);
-        List<byte[]> messages = new ArrayList<>(ReplicaClasses.uncheckedDeltasSince(sender, VersionVector.empty()));
-        ReplicaClasses.uncheckedMessagesSince(sender, VersionVector.empty()).forEachRemaining(messages::add);
+        List<byte[]> messages = new ArrayList<>(sender.parts().uncheckedDeltasSince(VersionVector.empty()));
+        sender.parts().uncheckedMessagesSince(VersionVector.empty()).forEachRemaining(messages::add);
         assertTrue(messages.size() >= 2);
         messages.forEach(message -> assertFalse(Talk.decode(message) instanceof Message.Capabilities));
     }

@@ -22,8 +22,7 @@ import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
-import org.crdt4j.replica.host.Housekeeping;
-import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.store.ReplicaState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -112,19 +111,19 @@ final class MutableValueCostsTest {
         try (Replica replica = open()) {
             replica.document("image").write(new Image(new byte[300_000]));
             replica.document("site").write(new Site(0, Map.of(), List.of(), listOf(1_000, id -> new float[2])));
-            Housekeeping host = ReplicaHost.of(replica).housekeeping();
-            host.dropKeptReads();
-            long without = host.heap();
+            ReplicaState state = replica.state();
+            ReplicaHeap.dropKeptReads(replica);
+            long without = ReplicaHeap.of(replica);
 
             replica.document("image").read(Image.class);
             replica.document("site").read(Site.class);
 
-            long measured = host.heap() - without;
-            long counted = host.takeKeptBytes();
+            long measured = ReplicaHeap.of(replica) - without;
+            long counted = state.takeKeptBytes();
             assertTrue(measured > 300_000 + 1_000 * (24 + 56), () -> measured + " bytes measured");
-            assertTrue(counted >= measured && host.twinBytes() > 300_000, () -> counted + " of " + measured);
-            host.dropKeptReads();
-            assertEquals(0, host.twinBytes());
+            assertTrue(counted >= measured && state.twinBytes() > 300_000, () -> counted + " of " + measured);
+            ReplicaHeap.dropKeptReads(replica);
+            assertEquals(0, state.twinBytes());
         }
     }
 

@@ -16,7 +16,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.op.OpText;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.sequence.SequenceOperation;
 import org.junit.jupiter.api.Test;
@@ -179,10 +178,10 @@ class PackedObjectsTest {
             eu.set("dropped").delete();
         }
         deleteMost();
-        long before = ReplicaHost.of(eu).housekeeping().heap();
+        long before = ReplicaHeap.of(eu);
 
         assertEquals(NAMES, draftsIn(eu.deltasSince(VersionVector.empty())).size());
-        assertTrue(ReplicaHost.of(eu).housekeeping().heap() - before < 50 * NAMES);
+        assertTrue(ReplicaHeap.of(eu) - before < 50 * NAMES);
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import static org.crdt4j.replica.Invariants.OFTEN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -26,7 +27,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.house.Scale;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.SyncRules;
@@ -35,9 +35,6 @@ import org.junit.jupiter.api.Test;
 
 /** An object that is read often answers without a lock, and still shows each change. */
 class PublishedReadsTest {
-
-    /** After this many reads without a change, an object has published its value. */
-    static final int OFTEN = 256;
 
     private static final String NAME = "object";
 
@@ -286,7 +283,7 @@ class PublishedReadsTest {
                 .add(Codec.builder().register(Settings.class, 100).build().layouts());
         assertNotSame(first, document.read(Settings.class));
 
-        ReplicaHost.of(replica).housekeeping().dropKeptReads();
+        ReplicaHeap.dropKeptReads(replica);
         assertNull(entryOf(replica).published());
     }
 

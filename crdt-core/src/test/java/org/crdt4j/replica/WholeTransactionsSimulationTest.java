@@ -15,12 +15,13 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.parts.ReplicaParts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -223,15 +224,19 @@ final class WholeTransactionsSimulationTest {
         private void start() {
             Iterator<byte[]> first = switch (way) {
                 case WITHOUT_REQUEST -> sender.messagesSince(peer.version());
-                case DEVICE ->
-                    ReplicaHost.of(sender)
-                            .serving()
-                            .download(peer.version())
-                            .messages()
-                            .iterator();
+                case DEVICE -> download(peer.version()).iterator();
                 default -> List.of(sender.digest()).iterator();
             };
             flights.add(new Flight(sender, peer, first));
+        }
+
+        /* a server makes all messages in one hold of the lock */
+        private List<byte[]> download(VersionVector seen) {
+            ReplicaParts parts = sender.parts();
+            return parts.lock()
+                    .changing(() -> seen.covers(parts.state().version())
+                            ? List.of()
+                            : parts.deltasSince(seen, bytes -> true).orElseThrow());
         }
 
         private void deliver(boolean hasFaults) {

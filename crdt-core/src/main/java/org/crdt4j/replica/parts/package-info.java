@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a replica and its builder lend to the package {@code host}, which lies above them. Not exported. */
+/** What a replica and its builder lend to the package {@code org.crdt4j.spaces.replica.host}. It is exported only to crdt-spaces. */
 @NullMarked
 package org.crdt4j.replica.parts;
 

@@ -12,7 +12,7 @@ import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.replica.ReplicaHeap;
 
 /**
  * Prints the measured heap of some replicas as a share of what they really take. It needs a process of its own, whose collector frees all
@@ -85,7 +85,7 @@ final class WeighingProgram {
         long before = usedHeap();
         try (Replica replica = filling.get()) {
             long real = usedHeap() - before;
-            return (double) ReplicaHost.of(replica).housekeeping().heap() / real;
+            return (double) ReplicaHeap.of(replica) / real;
         }
     }
 

@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.Housekeeping;
-import org.crdt4j.replica.host.ReplicaClasses;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.HeapEstimate;
 import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.spaces.replica.host.Housekeeping;
+import org.crdt4j.spaces.replica.host.ReplicaClasses;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 
 /**
  * The memory of a shard: its encoded size and its heap. Each is bounded by the last measurement plus the messages since. Changes often overwrite

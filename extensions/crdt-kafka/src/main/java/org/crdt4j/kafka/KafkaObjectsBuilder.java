@@ -18,7 +18,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.host.HostSettings;
+import org.crdt4j.spaces.replica.host.HostSettings;
 import org.jspecify.annotations.Nullable;
 
 /** Builds {@link KafkaObjects}; see {@link KafkaObjects#builder}. */

@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.HostSettings;
+import org.crdt4j.spaces.replica.host.HostSettings;
 
 /** Writes new states for the shards whose logs lack changes, on the order of an operator. Any release can open them again afterwards. */
 final class MissingChanges {

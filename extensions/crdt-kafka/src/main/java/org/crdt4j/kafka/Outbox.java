@@ -18,8 +18,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaClasses;
 import org.crdt4j.spaces.cache.Confirmations;
+import org.crdt4j.spaces.replica.host.ReplicaClasses;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the local changes of an open shard to its partition, and tracks which are confirmed. Thread-safe. */

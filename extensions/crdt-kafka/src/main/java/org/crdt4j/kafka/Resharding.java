@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Refusal;
-import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 
 /** Copies all objects to new topics with another number of shards, one shard of the source at a time. */
 final class Resharding {

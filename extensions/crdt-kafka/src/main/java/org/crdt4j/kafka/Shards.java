@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
-import org.crdt4j.replica.host.HostedTwins;
 import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.replica.host.HostedTwins;
 import org.crdt4j.threads.ThreadFailure;
 import org.jspecify.annotations.Nullable;
 

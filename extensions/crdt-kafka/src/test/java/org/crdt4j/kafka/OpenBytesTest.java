@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.CatchUp;
-import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -3,9 +3,9 @@ package org.crdt4j.server;
 
 import java.util.Arrays;
 import java.util.List;
-import org.crdt4j.replica.host.InitialContent;
 import org.crdt4j.spaces.Seats;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.replica.host.InitialContent;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.endpoint.DraftClaim;

@@ -2,6 +2,7 @@
 package org.crdt4j.spaces;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -30,8 +31,15 @@ import org.crdt4j.house.ThreadRules;
 final class HouseRulesTest {
     static final String ROOT = "org.crdt4j.spaces";
 
+    /** The packages that work on the inside of a replica. */
+    private static final String REPLICA = ROOT + ".replica";
+
     /** The packages by rank. Each may use those of a lower rank. The API package, whose key is empty, wires them. */
     private static final Map<String, Integer> RANKS = Map.ofEntries(
+            Map.entry("replica.initial", -4),
+            Map.entry("replica.upload", -3),
+            Map.entry("replica.queue", -2),
+            Map.entry("replica.host", -1),
             Map.entry("threads", 0),
             Map.entry("memory", 1),
             Map.entry("presence", 0),
@@ -107,7 +115,32 @@ final class HouseRulesTest {
             .resideInAPackage(ROOT + ".store")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(ROOT, ROOT + ".cache", "org.crdt4j.replica..");
+            .resideInAnyPackage(ROOT, ROOT + ".cache", REPLICA + "..", "org.crdt4j.replica..");
+
+    /** Like the replica itself, this code gets its time and its randomness from the settings, and runs on the thread of its caller. */
+    @ArchTest
+    static final ArchRule theInsideOfAReplicaIsDeterministic = noClasses()
+            .that()
+            .resideInAPackage(REPLICA + "..")
+            .should()
+            .dependOnClassesThat(Impurity.threading())
+            .orShould()
+            .dependOnClassesThat(resideInAPackage("org.crdt4j.threads"))
+            .orShould()
+            .accessTargetWhere(Impurity.clockRead())
+            .orShould()
+            .accessTargetWhere(Impurity.unseededRandomness());
+
+    /** The packages below the host work on the parts of a replica, and name only one plain value of its API. */
+    @ArchTest
+    static final ArchRule onlyTheHostNamesAReplica = noClasses()
+            .that()
+            .resideInAPackage(REPLICA + "..")
+            .and()
+            .resideOutsideOfPackage(REPLICA + ".host")
+            .should()
+            .dependOnClassesThat(
+                    resideInAPackage("org.crdt4j.replica").and(DescribedPredicate.not(simpleName("ObjectChange"))));
 
     @ArchTest
     static final ArchRule oneWayToStartThreads = ThreadRules.threadsStartOnlyIn();
@@ -140,15 +173,18 @@ final class HouseRulesTest {
             "replica.Replica.readTogether",
             "replica.Replica.trim",
             "replica.RoutedObjects",
-            "replica.queue.Entry",
-            "replica.queue.Reissued",
-            "replica.queue.Verdicts");
+            "spaces.replica.queue.Entry",
+            "spaces.replica.queue.Reissued",
+            "spaces.replica.queue.Verdicts");
 
     @ArchTest
     static final ArchTests common = ArchTests.in(CommonRules.class);
 
     private static String partOf(JavaClass type) {
         String[] names = type.getPackageName().substring(ROOT.length()).split("\\.", -1);
+        if (type.getPackageName().startsWith(REPLICA + ".")) {
+            return names[1] + "." + names[2];
+        }
         return names.length > 1 ? names[1] : "";
     }
 }

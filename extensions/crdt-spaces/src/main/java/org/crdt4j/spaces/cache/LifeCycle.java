@@ -2,7 +2,7 @@
 package org.crdt4j.spaces.cache;
 
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 
 /**
  * The steps that a space and a shard take alike. In a cluster, the node triggers this work of a replica.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the messages of a log to a replica. */

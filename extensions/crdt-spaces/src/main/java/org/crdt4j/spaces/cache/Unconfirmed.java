@@ -17,8 +17,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaClasses;
-import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.ReplicaClasses;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.crdt4j.threads.Shortage;
 import org.jspecify.annotations.Nullable;
 

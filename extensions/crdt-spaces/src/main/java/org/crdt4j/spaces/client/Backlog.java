@@ -14,11 +14,11 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.host.ReplicaHost;
-import org.crdt4j.replica.host.UnsentState;
-import org.crdt4j.replica.queue.Entry;
-import org.crdt4j.replica.queue.Verdicts;
 import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.UnsentState;
+import org.crdt4j.spaces.replica.queue.Entry;
+import org.crdt4j.spaces.replica.queue.Verdicts;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 

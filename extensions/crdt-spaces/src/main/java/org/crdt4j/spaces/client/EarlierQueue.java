@@ -12,12 +12,12 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.replica.queue.Reissued;
-import org.crdt4j.replica.queue.Reissued.Move;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.protocol.Input;
 import org.crdt4j.spaces.protocol.Output;
 import org.crdt4j.spaces.protocol.VersionDiff;
+import org.crdt4j.spaces.replica.queue.Reissued;
+import org.crdt4j.spaces.replica.queue.Reissued.Move;
 
 /**
  * The way back to the queue as it was before a step reduced a held-back entry. It is stored with the {@link Originals}. If a rule then refuses

@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.replica.queue.Entry;
+import org.crdt4j.spaces.replica.queue.Entry;
 
 /** Finds the entries that have content by their last events, so that many refusals do not each visit the whole queue. Immutable. */
 final class EntryIndex {

@@ -12,8 +12,6 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.Adoption;
-import org.crdt4j.replica.host.InitialContent;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.initial.Claims;
 import org.crdt4j.spaces.lease.HeldLease;
@@ -21,6 +19,8 @@ import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.replica.host.Adoption;
+import org.crdt4j.spaces.replica.host.InitialContent;
 import org.crdt4j.spaces.snapshot.ClientsMark;
 import org.crdt4j.spaces.store.Store;
 

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Unconfirmed;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.crdt4j.spaces.runtime.Diagnostics;
 
 /**

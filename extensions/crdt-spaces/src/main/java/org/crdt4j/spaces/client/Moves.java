@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.replica.queue.Reissued.Move;
+import org.crdt4j.spaces.replica.queue.Reissued.Move;
 
 /** Finds where a step has moved some entries. */
 final class Moves {

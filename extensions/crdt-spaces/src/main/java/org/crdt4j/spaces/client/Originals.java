@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.function.Function;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
-import org.crdt4j.replica.queue.Entry;
-import org.crdt4j.replica.queue.Reissued;
-import org.crdt4j.replica.queue.Reissued.Piece;
-import org.crdt4j.replica.queue.Reissued.Reduction;
-import org.crdt4j.replica.queue.Verdicts;
+import org.crdt4j.spaces.replica.queue.Entry;
+import org.crdt4j.spaces.replica.queue.Reissued;
+import org.crdt4j.spaces.replica.queue.Reissued.Piece;
+import org.crdt4j.spaces.replica.queue.Reissued.Reduction;
+import org.crdt4j.spaces.replica.queue.Verdicts;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 

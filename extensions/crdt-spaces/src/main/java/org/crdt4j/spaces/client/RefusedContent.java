@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.replica.queue.Entry;
 import org.crdt4j.spaces.protocol.Input;
 import org.crdt4j.spaces.protocol.Output;
+import org.crdt4j.spaces.replica.queue.Entry;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 

@@ -12,20 +12,20 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.host.OwnChanges;
-import org.crdt4j.replica.host.ReplicaHost;
-import org.crdt4j.replica.queue.Entry;
-import org.crdt4j.replica.queue.Reissued;
-import org.crdt4j.replica.queue.Reissued.Piece;
-import org.crdt4j.replica.queue.Reissued.Reduction;
-import org.crdt4j.replica.queue.Verdicts;
+import org.crdt4j.spaces.replica.host.OwnChanges;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.queue.Entry;
+import org.crdt4j.spaces.replica.queue.Reissued;
+import org.crdt4j.spaces.replica.queue.Reissued.Piece;
+import org.crdt4j.spaces.replica.queue.Reissued.Reduction;
+import org.crdt4j.spaces.replica.queue.Verdicts;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a space back to the state of its server, issues its queue again, and gives each entry that is left out its outcome. The package {@code
- * org.crdt4j.replica.queue} explains what that does to the entries. Used once, by the queue of the track, under the lock of the replica.
+ * org.crdt4j.spaces.replica.queue} explains what that does to the entries. Used once, by the queue of the track, under the lock of the replica.
  *
  * <p>The work is stored before the log shows the step. If the program ends between the two, the entries are still waiting, and {@link
  * #dropUnfinished} deletes that work before anything is sent.

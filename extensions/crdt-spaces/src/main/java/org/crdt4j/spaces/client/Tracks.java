@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.ReplicaObjects;
-import org.crdt4j.replica.host.InitialContent;
 import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.replica.host.InitialContent;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason;
 

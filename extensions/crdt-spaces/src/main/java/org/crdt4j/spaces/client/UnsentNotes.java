@@ -10,14 +10,14 @@ import java.util.function.Function;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.host.OwnChanges;
-import org.crdt4j.replica.host.ReplicaHost;
-import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Input;
 import org.crdt4j.spaces.protocol.Output;
 import org.crdt4j.spaces.protocol.VersionDiff;
+import org.crdt4j.spaces.replica.host.OwnChanges;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.SharedLog;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 

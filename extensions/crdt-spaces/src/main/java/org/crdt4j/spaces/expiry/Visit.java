@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.replica.host.Housekeeping;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.DeadlineMarks.Deadline;
 import org.crdt4j.spaces.log.ExpirySettings;
+import org.crdt4j.spaces.replica.host.Housekeeping;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 

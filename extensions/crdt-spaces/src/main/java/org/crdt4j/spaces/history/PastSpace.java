@@ -9,7 +9,7 @@ import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
-import org.crdt4j.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 
 /**
  * A space as it was at one revision, with the usual handles. It is a copy in memory of its own, which needs no closing. Changing it or

@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.crdt.PrintableText;
-import org.crdt4j.replica.host.ReplicaHost;
-import org.crdt4j.replica.host.SharedLog;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.SharedLog;
 import org.crdt4j.spaces.store.Store;
 
 /**

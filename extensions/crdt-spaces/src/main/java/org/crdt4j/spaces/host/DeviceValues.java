@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.codec.ClassConflict;
-import org.crdt4j.replica.host.ReplicaClasses;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.replica.host.ReplicaClasses;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store;
 

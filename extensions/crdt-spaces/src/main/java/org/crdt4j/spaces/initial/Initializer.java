@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Transaction;
-import org.crdt4j.replica.host.InitialContent;
-import org.crdt4j.replica.host.InitialContent.Event;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.replica.host.InitialContent;
+import org.crdt4j.spaces.replica.host.InitialContent.Event;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.crdt4j.spaces.runtime.Settings;
 
 /** Runs the application's call that gives objects their initial content. Thread-safe. */

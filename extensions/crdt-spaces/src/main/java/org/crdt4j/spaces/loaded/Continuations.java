@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.host.InitialContent;
 import org.crdt4j.spaces.lease.Continuation;
+import org.crdt4j.spaces.replica.host.InitialContent;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ package org.crdt4j.spaces.loaded;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.log.DeadlineMarks;
 import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 

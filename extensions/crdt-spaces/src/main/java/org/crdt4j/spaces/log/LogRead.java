@@ -8,9 +8,9 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaHost;
-import org.crdt4j.replica.host.SharedLog;
 import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
+import org.crdt4j.spaces.replica.host.SharedLog;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 

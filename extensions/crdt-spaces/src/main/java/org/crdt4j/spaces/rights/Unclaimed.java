@@ -4,7 +4,7 @@ package org.crdt4j.spaces.rights;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.error.InsufficientRightsException;
-import org.crdt4j.replica.host.InitialContent;
+import org.crdt4j.spaces.replica.host.InitialContent;
 
 /**
  * Keeps rights of bounded counters away from clients. The identity of a client ends with each run, and a device may never come back, so its

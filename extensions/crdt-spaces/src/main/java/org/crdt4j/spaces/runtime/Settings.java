@@ -13,10 +13,10 @@ import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.Storage;
-import org.crdt4j.replica.host.HostSettings;
-import org.crdt4j.replica.host.HostedTwins;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.memory.HeapBudget;
+import org.crdt4j.spaces.replica.host.HostSettings;
+import org.crdt4j.spaces.replica.host.HostedTwins;
 import org.jspecify.annotations.Nullable;
 
 /**

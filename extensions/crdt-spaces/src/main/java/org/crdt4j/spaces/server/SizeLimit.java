@@ -2,8 +2,8 @@
 package org.crdt4j.spaces.server;
 
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.host.CheckedUpload;
 import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.replica.host.CheckedUpload;
 
 /** Keeps clients from adding to a full space, and lets them make room in it. */
 final class SizeLimit {

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.host.ReplicaClasses;
-import org.crdt4j.replica.host.ReplicaHost;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.replica.host.ReplicaClasses;
+import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.crdt4j.spaces.runtime.Settings;
 
 /** Builds short-lived replicas from what a store has, for snapshots, exports and the history. Thread-safe. */

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Content that is written before a replica has met the others. {@code InitialContent} and {@code Adoption} call it.
+ *
+ * <ul>
+ *   <li>{@code InitialEvents} makes the initial content of an object one event, whose identity is a hash of the content. So replicas that write
+ *       the same content make the same event, and later changes refer to the same dots.
+ *   <li>{@code InitialIds} has the layout of these identities. The version of a replica therefore says which objects have had initial content,
+ *       also when they were deleted and dropped.
+ *   <li>{@code IdentityChange} gives all events of some identities to others.
+ * </ul>
+ */
+@NullMarked
+package org.crdt4j.spaces.replica.initial;
+
+import org.jspecify.annotations.NullMarked;
