@@ -4,19 +4,17 @@ package org.crdt4j.counter;
 import com.esotericsoftware.kryo.DefaultSerializer;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import java.math.BigInteger;
-import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
-import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.ValueChange;
-import org.crdt4j.platform.Exact;
+import org.crdt4j.internal.LiveMaxima;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -40,15 +38,13 @@ import org.crdt4j.serial.VersionedCrdtSerializer;
 @DefaultSerializer(CrdtSerializer.class)
 @com.esotericsoftware.kryo.kryo5.DefaultSerializer(VersionedCrdtSerializer.class)
 @SuppressWarnings({"serial", "InvalidInlineTag"}) // no field is written; Error Prone lacks the index tag
-public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInteger>>
+public final class GrowOnlyCounter extends TotalsCounter<Tally>
         implements Mergeable<GrowOnlyCounter>, SerializableObject {
 
     /* Only the replica itself raises its number, so the maximum is the newest, and the join loses nothing. */
 
     private static final CrdtType<GrowOnlyCounter, Tally, ValueChange<BigInteger>> TYPE =
             new LatticeType<>("grow-only-counter", Tally.empty(), GrowOnlyCounter::new, Tally.format());
-
-    private final OwnCounts counts;
 
     /** Creates a counter at 0. It has a replica ID of its own. */
     public GrowOnlyCounter() {
@@ -66,7 +62,7 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
 
     /** Creates a counter at 0. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
     public GrowOnlyCounter(ReplicaId identity) {
-        counts = new OwnCounts(Objects.requireNonNull(identity, "identity"), 1);
+        super(identity);
     }
 
     /** Returns the type descriptor. */
@@ -87,7 +83,7 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
     @InternalApi
     @Override
     public int identityCount() {
-        return counts.all().size();
+        return writers();
     }
 
     /**
@@ -97,8 +93,7 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
      */
     @Override
     public Long value() {
-        long sum = counts.all().smallSum(0);
-        return sum >= 0 ? sum : Exact.toCount(bigValue(), "bigValue()");
+        return count();
     }
 
     /**
@@ -107,7 +102,7 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
      * @return the value, of any size
      */
     public BigInteger bigValue() {
-        return counts.all().sum(0);
+        return bigCount();
     }
 
     /**
@@ -130,28 +125,27 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
         if (amount < 0) {
             throw new IllegalArgumentException("a grow-only counter cannot count " + amount + ": use a PnCounter");
         }
-        BigInteger before = hasObserver() ? bigValue() : BigInteger.ZERO;
-        long raised = counts.add(0, amount);
-        if (amount == 0) {
-            return Tally.empty();
-        }
-        report(before);
-        return collect(Tally.of(counts.replica(), raised));
+        return add(UP, amount);
     }
 
-    private void report(BigInteger before) {
-        if (hasObserver()) {
-            notifyObserver(ValueChange.between(before, bigValue()));
-        }
+    @Override
+    int columns() {
+        return 1;
+    }
+
+    @Override
+    Tally deltaOf(ReplicaId origin, int column, long total) {
+        return Tally.of(origin, total);
+    }
+
+    @Override
+    boolean joinInto(LiveMaxima table, Tally delta) {
+        return delta.joinInto(table);
     }
 
     @Override
     public boolean join(Tally delta) {
-        checkJoin();
-        BigInteger before = hasObserver() ? bigValue() : BigInteger.ZERO;
-        boolean grew = delta.joinInto(counts.all());
-        report(before);
-        return grew;
+        return raiseTo(delta);
     }
 
     @Override
@@ -161,7 +155,7 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
 
     @Override
     public Tally state() {
-        return Tally.of(counts.all().snapshot());
+        return Tally.of(totals());
     }
 
     @Override
@@ -171,12 +165,12 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
 
     @Override
     protected Crdt<Tally, ?> newEmpty() {
-        return new GrowOnlyCounter(counts.replica());
+        return new GrowOnlyCounter(replica());
     }
 
     @Override
     public void checkInvariants() {
-        counts.checkInvariants();
+        checkTotals();
     }
 
     @Override

@@ -5,7 +5,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.internal.LiveMaxima;
 import org.crdt4j.internal.Maxima;
 
-/** The totals of all replicas, with fast access to the row of this one. */
+/** The totals of all replicas, with fast access to the row of this one. The fields are a stored format, see {@link CounterFields}. */
 final class OwnCounts {
 
     private final ReplicaId replica;
@@ -13,9 +13,9 @@ final class OwnCounts {
     /* the last known index of this replica's row, or negative; rows inserted since may have moved it */
     private int home = -1;
 
-    OwnCounts(ReplicaId replica, int width) {
+    OwnCounts(ReplicaId replica, Maxima totals) {
         this.replica = replica;
-        this.counts = new LiveMaxima(Maxima.empty(width));
+        this.counts = new LiveMaxima(totals);
     }
 
     ReplicaId replica() {
@@ -43,7 +43,7 @@ final class OwnCounts {
     }
 
     /**
-     * Adds to the total of this replica.
+     * Adds a positive number to the total of this replica.
      *
      * @return its new total
      * @throws ArithmeticException if that does not fit into a {@code long}; the total is then unchanged
@@ -53,7 +53,7 @@ final class OwnCounts {
         long raised = Math.addExact(totalAt(row, column), amount);
         if (row >= 0) {
             counts.set(row, column, raised);
-        } else if (raised > 0) {
+        } else {
             counts.raise(replica.id(), replica.incarnation(), column, raised);
         }
         return raised;

@@ -7,7 +7,6 @@ import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The same as {@link CrdtSerializer}, for the Kryo in the package {@code com.esotericsoftware.kryo.kryo5}.
@@ -45,48 +44,10 @@ public final class VersionedCrdtSerializer extends Serializer<Object> {
 
     /**
      * Creates a Kryo that reads and writes identities, dots, times, versions, most operations and plain counters field by field, as any Kryo did with
-     * crdt4j 0.5.0. Configure it as you did then. A counter that it reads or copies keeps its identity.
+     * crdt4j 0.5.0. Configure it as you did then. A counter that it reads or copies keeps its identity. An observer is neither written nor copied.
      */
     public static Kryo newKryoWithFieldFormat() {
-        return new Kryo() {
-            @Override
-            @SuppressWarnings("rawtypes") // Kryo declares the method so
-            protected @Nullable Serializer getDefaultSerializerForAnnotatedType(Class type) {
-                return FieldFormat.isKeptFor(type) ? null : super.getDefaultSerializerForAnnotatedType(type);
-            }
-
-            @Override
-            @SuppressWarnings({"rawtypes", "unchecked"}) // Kryo declares the method so
-            public Serializer getDefaultSerializer(Class type) {
-                Serializer fields = super.getDefaultSerializer(type);
-                return StoredByFields.class.isAssignableFrom(type) ? new AllInFields(fields) : fields;
-            }
-        };
-    }
-
-    /* Gives the usual serializer an instance whose fields have all of the content. */
-    private static final class AllInFields extends Serializer<Object> {
-
-        private final Serializer<Object> fields;
-
-        AllInFields(Serializer<Object> fields) {
-            this.fields = fields;
-        }
-
-        @Override
-        public void write(Kryo kryo, Output output, Object instance) {
-            fields.write(kryo, output, ((StoredByFields) instance).withAllInFields());
-        }
-
-        @Override
-        public Object read(Kryo kryo, Input input, Class<?> type) {
-            return fields.read(kryo, input, type);
-        }
-
-        @Override
-        public Object copy(Kryo kryo, Object instance) {
-            return fields.copy(kryo, ((StoredByFields) instance).withAllInFields());
-        }
+        return new VersionedFieldFormatKryo();
     }
 
     @Override

@@ -11,11 +11,13 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.CounterMap;
+import org.crdt4j.counter.GrowOnlyCounter;
+import org.crdt4j.counter.PnCounter;
 import org.crdt4j.sketch.BloomFilter;
 import org.crdt4j.sketch.DistinctCount;
 import org.junit.jupiter.api.Test;
 
-/** Counter maps and sketches are called for each event of an application, so a call allocates little more than its result. */
+/** Counters, counter maps and sketches are called for each event of an application, so a call allocates little more than its result. */
 class CountsAndSketchesAllocationTest {
 
     private static final int CALLS = 200;
@@ -34,6 +36,18 @@ class CountsAndSketchesAllocationTest {
             hits.join(new CounterMap<String>(ReplicaId.of(10 + 2L * writer)).increment("home"));
         }
         return hits;
+    }
+
+    /* The bounds are the exact sizes with compressed references, which a heap below 32 GB has. */
+    @Test
+    void counterWithOneWriter_isOneObject_andAnIncrementAllocatesOnlyItsDelta() {
+        ReplicaId writer = ReplicaId.of(1);
+        PnCounter merged = new PnCounter(ReplicaId.of(2));
+        merged.join(new PnCounter(writer).increment());
+
+        Allocation.assertAtMost(48 + 24, () -> new PnCounter(writer).decrement(), "a counter and a delta");
+        Allocation.assertAtMost(48 + 32, () -> new GrowOnlyCounter(writer).increment(), "a counter and a delta");
+        Allocation.assertAtMost(24, merged::increment, "an increment after a merge");
     }
 
     @Test

@@ -12,11 +12,14 @@ import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.internal.LiveMaxima;
+import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.VersionedCrdtSerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A Kryo with the field format stores the table of a counter by its fields, whatever the number of its writers. */
+/** A Kryo with the field format stores a counter as earlier releases did, whatever the number of its writers. */
 final class CounterFieldsTest {
 
     private final Kryo kryo = OldKryoProgram.configured(CrdtSerializer.newKryoWithFieldFormat());
@@ -28,6 +31,18 @@ final class CounterFieldsTest {
         assertEquals(
                 List.of("highs", "lows", "snapshot", "values", "width"),
                 Arrays.stream(fields).map(field -> field.getField().getName()).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"references", "no references", "registered", "extended names", "given serializers"})
+    void lastReleaseAndThisOne_readEachOthersCounters(String settings) {
+        StoredCounters old = ReleasedVersion.last().start(StoredCounters.class, StoredCountersProgram.class);
+        StoredCounters today = new StoredCountersProgram();
+        String expected = old.read(settings, old.write(settings));
+
+        assertEquals(expected, today.read(settings, old.write(settings)));
+        assertEquals(expected, old.read(settings, today.write(settings)));
+        assertEquals(expected, today.read(settings, today.write(settings)));
     }
 
     @Test
@@ -47,6 +62,12 @@ final class CounterFieldsTest {
                     kryo.readObject(new Input(out.toBytes()), PnCounter.class).value());
             assertEquals(writers, kryo.copy(counter).value());
             assertEquals(writers, versioned.copy(counter).value());
+            var bytes = new com.esotericsoftware.kryo.kryo5.io.Output(256, -1);
+            versioned.writeObject(bytes, counter);
+            assertEquals(
+                    counter,
+                    versioned.readObject(
+                            new com.esotericsoftware.kryo.kryo5.io.Input(bytes.toBytes()), PnCounter.class));
         }
     }
 }
