@@ -13,7 +13,7 @@ final class OurCounter implements CounterSubject {
 
     OurCounter(ReplicaId id) {
         this.id = id;
-        this.counter = new PnCounter(OurReplicas.context(id));
+        this.counter = new PnCounter(id);
     }
 
     @Override
