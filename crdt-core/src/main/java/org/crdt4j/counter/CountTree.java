@@ -3,6 +3,7 @@ package org.crdt4j.counter;
 
 import java.math.BigInteger;
 import java.util.List;
+import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.CountStore.Entry;
 import org.crdt4j.internal.Thresholds;
@@ -25,6 +26,24 @@ sealed interface CountTree {
                 : Fork.of(of(entries.subList(0, size / 2)), of(entries.subList(size / 2, size)));
     }
 
+    /** Passes on how the visible dots of two trees differ. It leaves out the subtrees that they share at the same place. */
+    static void forEachChangedDot(CountTree before, CountTree after, DotConsumer gone, DotConsumer added) {
+        if (before == after) {
+            return;
+        }
+        if (before instanceof Fork old && after instanceof Fork now) {
+            forEachChangedDot(old.lower, now.lower, gone, added);
+            forEachChangedDot(old.upper, now.upper, gone, added);
+        } else if (before instanceof Page old && after instanceof Page now) {
+            old.table.forEachChangedDot(now.table, gone, added);
+        } else {
+            before.forEachVisibleDot(gone);
+            after.forEachVisibleDot(added);
+        }
+    }
+
+    void forEachVisibleDot(DotConsumer action);
+
     int size();
 
     ReplicaId origin(int index);
@@ -44,6 +63,11 @@ sealed interface CountTree {
 
     /** A leaf. */
     record Page(CountStore table) implements CountTree {
+
+        @Override
+        public void forEachVisibleDot(DotConsumer action) {
+            table.forEachVisibleDot(action);
+        }
 
         @Override
         public int size() {
@@ -118,6 +142,12 @@ sealed interface CountTree {
                         : new Fork(new Fork(lower, heavy.lower), heavy.upper);
             }
             return new Fork(lower, upper);
+        }
+
+        @Override
+        public void forEachVisibleDot(DotConsumer action) {
+            lower.forEachVisibleDot(action);
+            upper.forEachVisibleDot(action);
         }
 
         @Override

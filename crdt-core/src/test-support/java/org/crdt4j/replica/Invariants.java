@@ -74,7 +74,7 @@ public final class Invariants {
             entry.hold(crdt -> {
                 crdt.checkInvariants();
                 if (entry instanceof DottedEntry<?, ?, ?> dotted) {
-                    dotted.checkFingerprint();
+                    dotted.checkFingerprint(state.settings().secret());
                 }
                 return crdt;
             });

@@ -4,6 +4,7 @@ package org.crdt4j.replica.message;
 import static org.crdt4j.internal.SplitMix.GOLDEN;
 import static org.crdt4j.internal.SplitMix.mix;
 
+import org.crdt4j.causality.DotSum;
 import org.crdt4j.causality.ReplicaId;
 
 /**
@@ -15,9 +16,6 @@ import org.crdt4j.causality.ReplicaId;
  */
 public record Fingerprint(long high, long low) {
 
-    /* Two 64-bit sums with different finalisers (SplitMix64, seeded with the secret). This detects differences between honest replicas;
-     * it does not protect against a member that forges dots. */
-
     public static final Fingerprint ZERO = new Fingerprint(0, 0);
 
     public Fingerprint plus(Fingerprint other) {
@@ -25,13 +23,23 @@ public record Fingerprint(long high, long low) {
     }
 
     public static Fingerprint of(long secret, long object, ReplicaId origin, long counter) {
-        long base = mix(mix(mix(secret ^ object) + origin.id()) + origin.incarnation()) + counter * GOLDEN;
-        return new Fingerprint(mix(base), mix(base ^ GOLDEN));
+        DotSum one = new DotSum(key(secret, object));
+        one.accept(origin, counter);
+        return of(one);
+    }
+
+    public static Fingerprint of(DotSum dots) {
+        return new Fingerprint(dots.high(), dots.low());
+    }
+
+    /** Returns the key with which the dots of an object are hashed. */
+    public static long key(long secret, long object) {
+        return secret ^ object;
     }
 
     /** Returns the fingerprint of encoded bytes, for cases where a false difference only costs a comparison. */
     public static Fingerprint of(long secret, long object, byte[] content) {
-        long high = mix(secret ^ object);
+        long high = mix(key(secret, object));
         long low = mix(high ^ GOLDEN);
         for (byte each : content) {
             high = (high ^ each) * 0x100000001B3L;
