@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class Reissuing {
      * @param isDefault tells the identities of initial content
      * @param heldBack the events of the edits that are held back
      * @param unseen the events of other users that the states of the edit lack, because it was made on other initial content
+     * @param known returns the present names of some dots, as far as the present state has or has had their content
      * @param memory lasts from the first attempt to issue this edit to the last
      * @param notes what the edits of the object leave for its later edits
      */
@@ -48,6 +50,7 @@ public final class Reissuing {
             Predicate<ReplicaId> isDefault,
             DotCover heldBack,
             CausalContext unseen,
+            UnaryOperator<CausalContext> known,
             Map<Object, Object> memory,
             Map<Object, Object> notes) {}
 
@@ -146,6 +149,11 @@ public final class Reissuing {
     /** Returns whether a dot is one of another user that the edit cannot have seen, although the states of the edit lack it. */
     public boolean isUnseen(Dot dot) {
         return source.unseen.covers(dot);
+    }
+
+    /** Returns the present names of some dots whose content the present state has or has had. Work that is set aside has none. */
+    public CausalContext known(CausalContext old) {
+        return old.isEmpty() || purpose == Purpose.SET_ASIDE ? CausalContext.empty() : source.known.apply(old);
     }
 
     /** Returns whether a place had only content that is held back, so that no other replica needs to hear of its removal. */

@@ -50,16 +50,16 @@ final class SequenceReissue {
             edit.clears(() -> visibleOf(removed));
             return own.bottom();
         }
-        /* A deletion that goes ahead of a held-back removal may still be refused, so that keeps what its first attempt has found. */
-        CausalContext shown = visibleOf(removed);
-        CausalContext visible = removed.isEmpty() ? shown : shown.join(edit.once(removed, () -> shown));
+        CausalContext visible = visibleOf(removed);
         if (own.isPartial() && !edit.isOnOtherDefaults()) { // it names only what its user saw
             edit.takes(() -> visible);
         } else {
             edit.clears(() -> visible);
         }
         spans.stream().filter(span -> edit.isNew(span.name())).forEach(this::insert);
-        return SequenceStore.of(new Elements(own.content(), inserted, visible), own.content(), true);
+        /* It also names what is gone already, since a deletion that has gone ahead of it may still be refused. */
+        CausalContext named = visible.join(edit.known(removed));
+        return SequenceStore.of(new Elements(own.content(), inserted, named), own.content(), true);
     }
 
     /* returns the old names of the earlier elements that the edit has removed */

@@ -26,6 +26,7 @@ import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.junit.jupiter.api.AfterEach;
@@ -256,6 +257,37 @@ final class ValidEditsTest {
                 List.of(tx -> tx.text("note").delete()));
 
         assertEquals("this", office().text("note").toString());
+    }
+
+    @Test
+    void aCutThatIsHeldBackOutlastsAFurtherStepBeforeTheDeletionIsRefused() {
+        beginWith(space -> {
+            space.text("note").append("keep this");
+            space.richText("page").insert(0, "keep this");
+        });
+        space().update(tx -> {
+            tx.list("photos").add(LARGE);
+            tx.text("note").delete(0, 5);
+            tx.richText("page").delete(0, 5);
+        });
+        withAPrice(tx -> {
+            tx.text("note").delete();
+            tx.richText("page").delete();
+        });
+        ann.cable().mend();
+        ann.cable().cutAt(frame -> frame instanceof Frame.Sync sync && sync.upload().length > 0);
+        until(() -> {
+            ann.spaces().reconnect();
+            return ann.cable().isCut();
+        });
+        ann.goOffline(SPACE);
+        assertEquals(List.of(Set.of("note", "page", "photos")), setAside());
+        space().register("cover").assign(LARGE);
+        send();
+        sendToALargerServer();
+
+        assertEquals("this", office().text("note").toString());
+        assertEquals("this", office().richText("page").toString());
     }
 
     @Test
