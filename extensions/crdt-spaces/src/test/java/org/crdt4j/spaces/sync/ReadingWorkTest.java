@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.crdt4j.counter.ResettableCounter;
@@ -23,6 +24,7 @@ import org.crdt4j.document.MergeById;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.op.OpCausalLog;
 import org.crdt4j.op.OpGrowOnlySet;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.op.OpText;
@@ -223,6 +225,22 @@ final class ReadingWorkTest {
                 job.operations("elements", OpGrowOnlySet.<String>type()).read(OpGrowOnlySet::value));
         assertEquals(
                 String.join("", texts), job.operations("text", OpText.type()).read(OpText::value));
+    }
+
+    @Test
+    void aPostShowsWithoutTheStoredOnesThatItAnswers() {
+        var type = OpCausalLog.<String>type();
+        BiConsumer<Space, String> post = (job, text) -> {
+            job.operations("operations", type).update(log -> log.append(text));
+            job.causalLog("states").append(text);
+        };
+        send(ann, job -> post.accept(job, "secret question"));
+        send(bob, job -> post.accept(job, "secret answer"));
+
+        ReplicaObjects work = setAside(job -> post.accept(job, "correction"));
+
+        assertEquals(List.of("correction"), work.causalLog("states").items());
+        assertEquals(List.of("correction"), work.operations("operations", type).read(OpCausalLog::value));
     }
 
     /* one transaction of nearly 2 MiB */

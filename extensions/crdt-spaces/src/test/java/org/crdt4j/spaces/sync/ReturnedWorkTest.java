@@ -17,6 +17,7 @@ import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.op.OpCausalLog;
 import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
@@ -140,6 +141,25 @@ final class ReturnedWorkTest {
                     "late",
                     each.<String, String>map("states").snapshot().get("key").substring(0, 4));
         }
+    }
+
+    @Test
+    void heldBackWorkShowsAPostThatAnswersOneInOtherWork() {
+        var type = OpCausalLog.<String>type();
+        BiConsumer<Space, String> post =
+                (it, text) -> it.operations("chat", type).update(log -> log.append(text));
+        writeAroundARevocation(post, "soon" + LARGE, "late" + LARGE);
+        until(() -> reasons().equals(List.of(SyncReason.Kind.LIMIT, SyncReason.Kind.LIMIT)));
+        var answer = space.sync().confirm(() -> post.accept(space, "both"));
+        until(answer::isCompletedExceptionally);
+
+        assertEquals(
+                List.of("both", "late", "soon"),
+                space.sync().setAside().stream()
+                        .flatMap(work -> work.read().operations("chat", type).read(OpCausalLog::value).stream())
+                        .map(text -> text.substring(0, 4))
+                        .sorted()
+                        .toList());
     }
 
     @Test

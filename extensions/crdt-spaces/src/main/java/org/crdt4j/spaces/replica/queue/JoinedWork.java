@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.op.OperationLog;
@@ -21,9 +22,12 @@ import org.crdt4j.spaces.replica.upload.PushJoin;
  */
 public final class JoinedWork {
 
+    /* No replica has this identity. */
+    private static final ReplicaId READER = new ReplicaId(0x6372_6474_346A_0010L, 0);
+
     private final QueueLog log;
     private final Replays replays;
-    private final Lane lane = Lane.of(Purpose.SET_ASIDE, Lane.READER);
+    private final Lane lane = Lane.of(Purpose.SET_ASIDE, READER);
 
     /** Takes an empty replica, which is not changed. */
     public JoinedWork(QueueLog log, ReplicaState empty) {

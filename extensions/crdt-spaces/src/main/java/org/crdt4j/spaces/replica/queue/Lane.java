@@ -13,9 +13,6 @@ import org.crdt4j.spaces.replica.upload.PushJoin;
 /** The identity under which entries are issued, and their numbers: those that they have, or the next ones of a new identity. Not thread-safe. */
 final class Lane {
 
-    /** An identity that no replica has, for entries that are only read. */
-    static final ReplicaId READER = new ReplicaId(0x6372_6474_346A_0010L, 0);
-
     final Purpose purpose;
     final ReplicaId author;
     final boolean keepsNumbers;

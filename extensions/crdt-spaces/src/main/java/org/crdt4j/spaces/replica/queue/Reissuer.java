@@ -100,8 +100,7 @@ public final class Reissuer<R> {
         }
         leftOut.stream().filter(entry -> !entry.is(Outcome.HELD_BACK)).forEach(this::empty);
         List<Piece<R>> heldBack = new ArrayList<>();
-        stillHeld.forEach(
-                (lane, group) -> heldBack.add(piece(group, eventsOf(lane.pushes), forReading(group, Lane.READER))));
+        stillHeld.forEach((lane, group) -> heldBack.add(piece(group, eventsOf(lane.pushes), forReading(group))));
         List<Piece<R>> setAside = pieces().stream().map(this::setAside).toList();
         List<Reduction<R>> reductions = new ArrayList<>();
         losses.forEach((loss, entries) -> reductions.add(new Reduction<>(
@@ -284,16 +283,19 @@ public final class Reissuer<R> {
     }
 
     private Piece<R> setAside(List<QueuedEntry<R>> entries) {
-        List<Message.AnyPush> pushes = forReading(entries, identities.get());
+        List<Message.AnyPush> pushes = forReading(entries);
         return piece(entries, eventsOf(pushes), pushes);
     }
 
-    /* On empty objects the entries show only what they have written themselves. */
-    private List<Message.AnyPush> forReading(List<QueuedEntry<R>> entries, ReplicaId identity) {
+    /*
+     * On empty objects the entries show only what they have written themselves. Each piece has an identity of its own, so that its reader can
+     * tell what it names of another piece, and does not wait for that.
+     */
+    private List<Message.AnyPush> forReading(List<QueuedEntry<R>> entries) {
         Set<ObjectReplay> objects = new HashSet<>();
         entries.forEach(entry -> objects.addAll(entry.objects));
         objects.forEach(ObjectReplay::beginPiece);
-        Lane lane = Lane.of(Purpose.SET_ASIDE, identity);
+        Lane lane = Lane.of(Purpose.SET_ASIDE, identities.get());
         entries.forEach(entry -> lane.push(entry.issue(lane).keep()));
         return lane.pushes;
     }

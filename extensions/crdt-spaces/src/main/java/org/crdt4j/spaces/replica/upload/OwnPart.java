@@ -97,7 +97,7 @@ final class OwnPart {
         }
         return changes.with(
                 log.base().state() instanceof Causal<?> none
-                        ? predecessors(log, none, namedOfOthers(changes, log, codec))
+                        ? predecessors(log, none, namedOutside(changes, log, codec))
                         : predecessors(log));
     }
 
@@ -112,15 +112,17 @@ final class OwnPart {
         return log.predecessors(log.base().state());
     }
 
-    /* Returns the elements and entries of other authors that some operations follow. */
-    private static CausalContext namedOfOthers(ObjectDelta<?, ?, ?> changes, OperationLog<?, ?> log, Codec codec) {
+    /* Returns what some operations follow: the elements and entries of other authors, and the earlier entries of their own. */
+    private static CausalContext namedOutside(ObjectDelta<?, ?, ?> changes, OperationLog<?, ?> log, Codec codec) {
+        CausalContext contents = log.contents();
         Set<Long> authors = new HashSet<>();
         log.base().delivered().origins().forEach(origin -> authors.add(origin.id()));
         log.operations()
                 .forEach(each -> authors.add(each.operation().dot().replica().id()));
         MutableCausalContext named = new MutableCausalContext();
         UnaryOperator<Dot> dots = dot -> {
-            if (!authors.contains(dot.replica().id())) {
+            boolean isEarlier = dot.counter() < contents.max(dot.replica()) && !contents.covers(dot);
+            if (isEarlier || !authors.contains(dot.replica().id())) {
                 named.add(dot.replica(), dot.counter());
             }
             return dot;
