@@ -157,6 +157,25 @@ final class OutcomesSimulationTest {
         assertEquals(Optional.empty(), tell(790_001_157, step -> true).map(Failure::cause));
     }
 
+    /** In these steps, a held-back post answers one in another piece of work. */
+    @Test
+    void workShowsPostsThatAnswerThoseOfOtherWork() {
+        assertEquals(
+                Optional.empty(),
+                tell(800_000_073, Set.of(4, 5, 10, 12)::contains).map(Failure::cause));
+    }
+
+    /** In these steps, a restore loses a forbidden value and its removal. A change of the server, or a restart, lies between the two. */
+    @Test
+    void noListenerHearsAReplacedValueAfterARestore() {
+        assertEquals(
+                Optional.empty(),
+                tell(780_000_212, Set.of(2, 3, 9, 20)::contains).map(Failure::cause));
+        assertEquals(
+                Optional.empty(),
+                tell(790_000_031, Set.of(21, 47, 67, 70, 72, 73)::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }

@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.sync;
 
 import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,6 +36,7 @@ import org.crdt4j.op.PureSpecification;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,8 +77,12 @@ final class ReplacedValuesTest {
     }
 
     private Server server() {
+        return serverOf(database);
+    }
+
+    private Server serverOf(Store store) {
         return devices.server(
-                database,
+                store,
                 builder -> builder.type(OperationObject.of(LATEST)),
                 endpoint -> endpoint.rule((user, upload) -> Verdict.accept()));
     }
@@ -101,6 +107,12 @@ final class ReplacedValuesTest {
         assertEquals(ann.space(SPACE).plainValue(NAME), west.space(SPACE).plainValue(NAME));
         assertFalse(atEast.toString().contains("rude"), atEast::toString);
         return atEast.get(0);
+    }
+
+    private static String logOf(Store store) {
+        return store.read(SPACE, 0).entries().stream()
+                .map(entry -> new String(entry.data(), StandardCharsets.ISO_8859_1))
+                .collect(Collectors.joining());
     }
 
     record Tags(Set<String> tags) {}
@@ -128,14 +140,41 @@ final class ReplacedValuesTest {
         ann.goOnline();
         ann.synced(SPACE);
 
-        String stored = database.read(SPACE, 0).entries().stream()
-                .map(entry -> new String(entry.data(), StandardCharsets.ISO_8859_1))
-                .collect(Collectors.joining());
+        String stored = logOf(database);
         assertTrue(stored.contains("kin"), stored); // the last character of a string has a further bit
         assertFalse(stored.contains("rud"), stored);
         assertEquals(
                 new Tags(Set.of("old", "kind")),
                 server().space(SPACE).document(NAME).read(Tags.class));
+    }
+
+    private static void greet(Space space, String word) {
+        space.register("state").assign(word);
+        space.operations("operations", LATEST).update(it -> word + "!");
+    }
+
+    /* The app has another identity after its restart, so the device has the two greetings as changes of different writers. */
+    @Test
+    void aValueThatWasReplacedAfterARestartStaysUnheardAfterARestore() {
+        Server east = server();
+        Device first = devices.device("ann", east);
+        done(first.space(SPACE).sync().confirm(() -> greet(first.space(SPACE), "hello")));
+        Store backup = Devices.backup(database);
+        first.goOffline(SPACE);
+        greet(first.space(SPACE), "rude");
+        first.spaces().close();
+        Device ann = devices.device(() -> "ann", first.cable(), first.store());
+        greet(ann.space(SPACE), "kind");
+        ann.syncedAt(east, SPACE);
+
+        Server restored = serverOf(backup);
+        List<Object> heard = new CopyOnWriteArrayList<>();
+        restored.space(SPACE).onChange("", change -> heard.add(change.change()));
+        ann.syncedAt(restored, SPACE);
+        until(() -> heard.toString().contains("[kind]") && heard.toString().contains("[kind!]"));
+
+        assertFalse(heard.toString().contains("rude"), heard::toString);
+        assertFalse(logOf(backup).contains("rud"));
     }
 
     @Test

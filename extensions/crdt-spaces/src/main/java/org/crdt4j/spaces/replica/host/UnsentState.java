@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
@@ -73,10 +74,12 @@ public final class UnsentState {
      *
      * @param log its settings give an identity of the device that has no events
      * @param initial supplies the initial content that was written on the device
+     * @param isUnjudged tells the identities whose pushes may have values that no rule has seen, because their upload has replaced them
      */
     public Optional<Lost> lost(
             Supplier<UnsentQueue.Log> log,
             Supplier<List<byte[]>> initial,
+            Predicate<ReplicaId> isUnjudged,
             VersionVector server,
             VersionVector confirmed,
             int partBytes,
@@ -97,9 +100,12 @@ public final class UnsentState {
                         .read(messages.read(initial.get(), List.of()), all, whole.settings()))
                 .map(copy -> {
                     try (copy) {
-                        List<byte[]> parts = ReplicaHost.of(copy)
-                                .sending()
-                                .upload(server, partBytes, wholeBytes, () -> messages.encodePlainly(asMade));
+                        Sending sending = ReplicaHost.of(copy).sending();
+                        List<byte[]> joined = sending.uploadJoined(
+                                server, partBytes, wholeBytes, () -> messages.encodePlainly(asMade));
+                        List<byte[]> parts = joined.isEmpty() || showsStepsOf(isUnjudged, joined)
+                                ? sending.uploadOfState(server, partBytes, wholeBytes)
+                                : joined;
                         return new Lost(
                                 parts,
                                 messages.encode(pushesIn(parts)
@@ -107,6 +113,29 @@ public final class UnsentState {
                                         .toList()));
                     }
                 });
+    }
+
+    /*
+     * A server joins what it gets back only within a run: consecutive pushes of one origin in one part. If some identities change an object in
+     * several runs, it would store and report the values in between.
+     */
+    private boolean showsStepsOf(Predicate<ReplicaId> identities, List<byte[]> upload) {
+        Map<String, Integer> runOfObject = new HashMap<>();
+        int run = 0;
+        for (byte[] bytes : upload) {
+            ReplicaId origin = null;
+            for (Message.AnyPush push : PushJoin.pushesIn(messages.decode(bytes))) {
+                run += push.origin().equals(origin) ? 0 : 1;
+                origin = push.origin();
+                for (Message.Part part : identities.test(origin) ? QueueLog.partsOf(push) : List.<Message.Part>of()) {
+                    Integer earlier = runOfObject.put(part.row().name(), run);
+                    if (earlier != null && earlier != run) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
     }
 
     /**
