@@ -41,13 +41,16 @@ public final class MaxVector<K extends Comparable<? super K>> {
 
     /** Returns a vector with the entries of a map. */
     public static <K extends Comparable<? super K>> MaxVector<K> copyOf(Map<K, Long> entries) {
+        if (entries.isEmpty()) {
+            return empty();
+        }
         Object[] keys = new Object[entries.size()];
         long[] values = new long[keys.length];
         int size = 0;
-        for (Map.Entry<K, Long> entry : new TreeMap<>(entries).entrySet()) {
+        for (Map.Entry<K, Long> entry : (keys.length == 1 ? entries : new TreeMap<>(entries)).entrySet()) {
             checkValue(entry.getValue());
             if (entry.getValue() > 0) {
-                keys[size] = entry.getKey();
+                keys[size] = Objects.requireNonNull(entry.getKey());
                 values[size++] = entry.getValue();
             }
         }

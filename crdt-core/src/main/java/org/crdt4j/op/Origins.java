@@ -21,7 +21,7 @@ final class Origins<O> {
     /* Each origin has an index, which waiting operations use to refer to it. A table with one slot for each hash value precedes the map and
      * finds nearly all origins. If identities collide, even on purpose, they displace one another from the slots and are in the map. */
 
-    private static final int FIRST_CAPACITY = 16;
+    private static final int FIRST_CAPACITY = 4;
 
     private final Map<ReplicaId, Origin<O>> known = new HashMap<>();
     private @Nullable Origin<O>[] byIndex = newArray(FIRST_CAPACITY);

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Finds the values of all prefixes of a name, without visiting those of other prefixes. Not thread-safe. */
@@ -38,23 +39,44 @@ final class PrefixIndex<V> {
         return true;
     }
 
-    /** Returns the values of the prefixes of a name, in the order in which they were added. */
+    /** Returns the values of the prefixes of a name, in the order in which they were added. The list is valid until this index changes. */
     List<V> matching(String name) {
-        List<Numbered<V>> found = new ArrayList<>();
-        Map.Entry<String, List<Numbered<V>>> next = byPrefix.floorEntry(name);
-        while (next != null) {
-            String key = next.getKey();
+        List<Numbered<V>> found = List.of();
+        String key = byPrefix.floorKey(name);
+        while (key != null) {
             if (name.startsWith(key)) {
-                found.addAll(next.getValue());
-                next = byPrefix.lowerEntry(key);
+                found = merged(found, Objects.requireNonNull(byPrefix.get(key)));
+                key = byPrefix.lowerKey(key);
             } else { // a prefix of the name that sorts before the key is also a prefix of the key
-                next = byPrefix.floorEntry(commonPrefix(name, key));
+                key = byPrefix.floorKey(commonPrefix(name, key));
             }
         }
-        found.sort(Comparator.comparingLong(Numbered::number));
-        List<V> values = new ArrayList<>(found.size());
-        found.forEach(each -> values.add(each.value));
-        return values;
+        return valuesOf(found);
+    }
+
+    /* Most names have one prefix with values, whose list needs no copy. */
+    private static <V> List<Numbered<V>> merged(List<Numbered<V>> found, List<Numbered<V>> more) {
+        if (found.isEmpty()) {
+            return more;
+        }
+        List<Numbered<V>> all = new ArrayList<>(found);
+        all.addAll(more);
+        all.sort(Comparator.comparingLong(Numbered::number));
+        return all;
+    }
+
+    private static <V> List<V> valuesOf(List<Numbered<V>> numbered) {
+        return new AbstractList<>() {
+            @Override
+            public V get(int index) {
+                return numbered.get(index).value;
+            }
+
+            @Override
+            public int size() {
+                return numbered.size();
+            }
+        };
     }
 
     /* neither is a prefix of the other */
