@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import org.crdt4j.op.OpPnCounter;
+import org.crdt4j.replica.Replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,6 +50,31 @@ class CountsAndSketchesAllocationTest {
         Allocation.assertAtMost(48 + 24, () -> new PnCounter(writer).decrement(), "a counter and a delta");
         Allocation.assertAtMost(48 + 32, () -> new GrowOnlyCounter(writer).increment(), "a counter and a delta");
         Allocation.assertAtMost(24, merged::increment, "an increment after a merge");
+    }
+
+    @Test
+    void incrementingThroughAReplica() {
+        try (Replica replica = Replica.builder("a").open()) {
+            var hits = replica.<String>counterMap("hits");
+            assertEachAtMost(1_000, "a counter map", any -> hits.increment("home"));
+        }
+    }
+
+    @Test
+    void reportingToAListenerOfAPrefix() {
+        try (Replica replica = Replica.builder("a").open()) {
+            var hits = replica.<String>counterMap("hits");
+            replica.onChange("", change -> {});
+            assertEachAtMost(2_100, "a counter map", any -> hits.increment("home"));
+        }
+    }
+
+    @Test
+    void incrementingByAnOperation() {
+        try (Replica replica = Replica.builder("a").open()) {
+            var visits = replica.operations("visits", OpPnCounter.type());
+            assertEachAtMost(2_100, "an operation", any -> visits.update(OpPnCounter::increment));
+        }
     }
 
     @Test
