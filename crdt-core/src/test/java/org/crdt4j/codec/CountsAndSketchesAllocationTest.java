@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
-import org.crdt4j.op.OpPnCounter;
-import org.crdt4j.replica.Replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +13,8 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.CounterMap;
 import org.crdt4j.counter.GrowOnlyCounter;
 import org.crdt4j.counter.PnCounter;
+import org.crdt4j.op.OpPnCounter;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.sketch.BloomFilter;
 import org.crdt4j.sketch.DistinctCount;
 import org.junit.jupiter.api.Test;
