@@ -26,7 +26,7 @@ final class RateLimitJob implements Cluster.Job<Predicate<String>> {
     private int clients;
     private int starts;
 
-    /** With old pods, every second process runs the class of 1.3.0, so that restarts upgrade and downgrade pods. */
+    /** With old pods, two of three processes run the class of 1.3.0 or 1.4.0, so that restarts upgrade and downgrade pods. */
     RateLimitJob(Duration window, boolean hasOldPods) {
         this.window = window;
         this.hasOldPods = hasOldPods;
@@ -34,9 +34,11 @@ final class RateLimitJob implements Cluster.Job<Predicate<String>> {
 
     @Override
     public Predicate<String> start(Member<Predicate<String>> member) {
-        return hasOldPods && starts++ % 2 == 0
-                ? new RateLimitWithoutSpread(member.replica, member.clock, "api", LIMIT, window)::allow
-                : new RateLimit(member.replica, member.clock, "api", LIMIT, window)::allow;
+        return switch (hasOldPods ? starts++ % 3 : 0) {
+            case 1 -> new RateLimitWithoutSpread(member.replica, member.clock, "api", LIMIT, window)::allow;
+            case 2 -> new RateLimitInTransactions(member.replica, member.clock, "api", LIMIT, window)::allow;
+            default -> new RateLimit(member.replica, member.clock, "api", LIMIT, window)::allow;
+        };
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.examples.recipes.Leaderboard.Score;
+import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
 import org.crdt4j.testing.CapturedLog;
@@ -229,6 +230,41 @@ final class RecipeCasesTest {
         assertEquals(1, one.expiringMap("rate/api/counts").size(), "the count outlasts its window");
         error.set(60);
         assertEquals(5, requests(limit, 9));
+    }
+
+    @Test
+    void rateLimit_holdsInAWindow_thatBeginsAgainAfterAClockWasSetBack() {
+        AtomicInteger error = new AtomicInteger();
+        RateLimit limit = new RateLimit(one, () -> clock.instant().minusSeconds(error.get()), "api", 5, MINUTE);
+        pass(Duration.ofSeconds(65));
+        assertTrue(limit.allow("bob"));
+        error.set(10);
+        assertTrue(limit.allow("bob"));
+        pass(Duration.ofSeconds(5));
+        assertEquals(5, requests(limit, 9));
+        pass(Duration.ofSeconds(59));
+        assertEquals(0, requests(limit, 3));
+    }
+
+    @Test
+    void rateLimit_keepsItsCounts_whenAPodWithAFastClockEndsItsWindow() {
+        RateLimit limit = new RateLimit(one, clock, "api", 5, MINUTE);
+        assertEquals(5, requests(limit, 9));
+        InMemoryStorage storage = new InMemoryStorage();
+        try (Replica peer = time.builder("peer").storage(storage).open()) {
+            one.deltasSince(peer.version()).forEach(peer::receive);
+        }
+        InstantSource fast = InstantSource.offset(clock, MINUTE.multipliedBy(2));
+        try (Replica peer = time.builder("peer").time(fast).storage(storage).open()) {
+            peer.expire();
+            peer.deltasSince(one.version()).forEach(one::receive);
+        }
+        assertTrue(one.expiringMap("rate/api/windows").isEmpty());
+
+        assertEquals(0, requests(limit, 3));
+        assertTrue(limit.allow("bob"));
+        exchange();
+        assertEquals(0, requests(new RateLimit(two, clock, "api", 5, MINUTE), 3));
     }
 
     @Test

@@ -4,6 +4,7 @@ package org.crdt4j.examples.recipes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,6 +131,25 @@ final class RecipeCostsTest {
     }
 
     @Test
+    void rateLimit_writesItsWindowOnce_andSendsNothingForARefusal() {
+        try (Replica replica = nodes.builder("pod").open()) {
+            RateLimit limit = new RateLimit(replica, nodes.clock, "api", 100, MINUTE);
+            assertTrue(limit.allow("ann"));
+            List<byte[]> pushes = new ArrayList<>();
+            replica.onPush(pushes::add);
+            for (int request = 1; request < 200; request++) {
+                nodes.pass(Duration.ofMillis(100));
+                assertEquals(request < 100, limit.allow("ann"));
+            }
+            assertEquals(99, pushes.size());
+            for (byte[] push : pushes) {
+                String text = new String(push, StandardCharsets.ISO_8859_1);
+                assertTrue(text.contains("rate/api/counts") && !text.contains("windows"), text);
+            }
+        }
+    }
+
+    @Test
     void registry_keepsNothingOfDeployments() {
         try (Replica replica = nodes.builder("pod").open()) {
             for (int deployment = 0; deployment < 500; deployment++) {
@@ -153,7 +173,7 @@ final class RecipeCostsTest {
             Presence presence = new Presence(replica, LEASE);
             return key -> presence.connected(key, "tab");
         });
-        measure("rate limit", 400, 130, replica -> new RateLimit(replica, nodes.clock, "api", 9, MINUTE)::allow);
+        measure("rate limit", 200, 130, replica -> new RateLimit(replica, nodes.clock, "api", 9, MINUTE)::allow);
         measure("registry", 250, 130, replica -> {
             ServiceRegistry registry = new ServiceRegistry(replica, nodes.clock, "billing", LEASE);
             return key -> registry.register(key, "10.0.0.1:8080");
