@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.map.KeyRole;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.sequence.KeyOrder;
 import org.crdt4j.sequence.MovableList;
@@ -82,10 +83,16 @@ record StoredItems(Place list) {
                 && (store.containsKey(ORDER) || other.containsKey(ORDER) || hasItem(other, field));
     }
 
-    @SuppressWarnings("unchecked") // the store of a nested document
     private static boolean hasItem(DotMap<Field, KeyStore<FieldStore>> store, Field field) {
+        return additionOf(store, field) != null;
+    }
+
+    @SuppressWarnings("unchecked") // the store of a nested document
+    private static @Nullable KeyStore<FieldStore> additionOf(DotMap<Field, KeyStore<FieldStore>> store, Field field) {
         KeyStore<FieldStore> item = store.get(field);
-        return item != null && ((DotMap<Field, ?>) item.child().content()).containsKey(ADDED);
+        return item == null
+                ? null
+                : ((DotMap<Field, KeyStore<FieldStore>>) item.child().content()).get(ADDED);
     }
 
     /** Returns the items of a document's {@linkplain Document#value value} by name and in their order; null if it is not such a list. */
@@ -125,9 +132,16 @@ record StoredItems(Place list) {
     }
 
     boolean has(String name) {
-        return list.document()
-                .readAt(list.at(name).names(), Kind.DOCUMENT, StoredItems::isItem)
-                .orElse(false);
+        return list.live(Kind.DOCUMENT)
+                .filter(fields -> has((Document) fields, name))
+                .isPresent();
+    }
+
+    /* An item that no removal has touched is recognised by its dots, without a view of its fields. */
+    private static boolean has(Document list, String name) {
+        Field field = new Field(name, Kind.DOCUMENT);
+        return (list.hasDot(field) && KeyRole.WRITTEN.isIn(additionOf(list.frozenStore(), field)))
+                || list.field(field).filter(item -> isItem((Document) item)).isPresent();
     }
 
     /** Removes the fields of an item. Its name still has to be removed from the order. */
@@ -195,7 +209,8 @@ record StoredItems(Place list) {
             plan.add(this::touch);
             return;
         }
-        wanted.removeIf(name -> before.containsKey(name) && !has(name));
+        Document stored = (Document) list.live(Kind.DOCUMENT).orElse(null);
+        wanted.removeIf(name -> before.containsKey(name) && (stored == null || !has(stored, name)));
         read.stream().filter(name -> !after.containsKey(name)).forEach(name -> plan.add(() -> discard(name)));
         plan.add(() -> reorder(order -> order.edit(read, wanted)));
     }

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.platform.ArrayComparison;
 
@@ -51,12 +53,28 @@ final class Differences {
 
     /** The same for lists with equal items, where many differences are equally short: prefers the one that keeps items at their indexes. */
     static List<Hunk> inPlace(List<?> one, List<?> other) {
+        int start = commonStart(one, other);
         Map<Object, Integer> numbers = new HashMap<>();
-        int[] first = numbered(one, numbers);
-        int[] second = numbered(other, numbers);
+        int[] first = numbered(one.subList(start, one.size()), numbers);
+        int[] second = numbered(other.subList(start, other.size()), numbers);
         List<Hunk> shortest = between(first, second, 1);
         List<Hunk> byIndex = byIndex(first, second);
-        return removedBy(byIndex) <= removedBy(shortest) ? byIndex : shortest;
+        List<Hunk> hunks = removedBy(byIndex) <= removedBy(shortest) ? byIndex : shortest;
+        hunks.replaceAll(
+                hunk -> new Hunk(start + hunk.from, start + hunk.to, start + hunk.otherFrom, start + hunk.otherTo));
+        return hunks;
+    }
+
+    private static int commonStart(List<?> one, List<?> other) {
+        Iterator<?> first = one.iterator();
+        Iterator<?> second = other.iterator();
+        int length = 0;
+        while (first.hasNext()
+                && second.hasNext()
+                && Objects.equals(Contents.keyOf(first.next()), Contents.keyOf(second.next()))) {
+            length++;
+        }
+        return length;
     }
 
     private static List<Hunk> byIndex(int[] one, int[] other) {

@@ -85,6 +85,9 @@ public final class KeyOrder {
      */
     public void edit(List<String> before, List<String> after) {
         replaceCopies();
+        if (list.value().equals(before) && editOneRange(before, after)) {
+            return;
+        }
         Set<String> kept = new HashSet<>(after);
         Set<String> known = new HashSet<>(before);
         known.addAll(kept);
@@ -103,6 +106,25 @@ public final class KeyOrder {
             }
         }
         before.stream().filter(key -> !kept.contains(key)).forEach(this::drop);
+    }
+
+    /* Most edits only add or only remove keys at one place of the current order. These need no table of all keys. */
+    private boolean editOneRange(List<String> current, List<String> after) {
+        int shorter = Math.min(current.size(), after.size());
+        int start = 0;
+        while (start < shorter && current.get(start).equals(after.get(start))) {
+            start++;
+        }
+        int end = current.size() - shorter + start;
+        int otherEnd = after.size() - shorter + start;
+        if (!current.subList(end, current.size()).equals(after.subList(otherEnd, after.size()))) {
+            return false;
+        }
+        for (int index = start; index < otherEnd; index++) {
+            put(index, after.get(index));
+        }
+        current.subList(start, end).forEach(this::drop);
+        return true;
     }
 
     /* returns as many of the keys as possible that are in the same order in another list */
