@@ -75,9 +75,9 @@ public fun <T : Any> Document.read(type: KClass<T>): T = DocumentInternals.readA
 public inline fun <reified T : Any> Document.read(): T = read(T::class)
 
 /** Writes an instance of a data class to a document that is a value of a map, or is not part of a replica. */
-public fun Document.write(value: Any): Unit = DocumentInternals.differencesTo(this, value).accept(this)
+public fun Document.write(value: Any): Unit = DocumentInternals.writeAny(this, value, DocumentInternals.Trial.NONE)
 
 /** Writes the differences between an instance of a data class as it was read and a changed one. */
 public fun <T : Any> Document.write(before: T, after: T) {
-    DocumentInternals.writeAny(this, before, after) {}
+    DocumentInternals.writeAny(this, before, after, DocumentInternals.Trial.NONE)
 }
