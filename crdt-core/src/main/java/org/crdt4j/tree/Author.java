@@ -28,6 +28,13 @@ final class Author {
         return new Author(replica);
     }
 
+    Author copy() {
+        Author copy = new Author(replica);
+        copy.last = last;
+        copy.lastOrdered = lastOrdered;
+        return copy;
+    }
+
     /** Learns of an operation in the log. */
     void note(LoggedOperation<?, ?> logged) {
         Dot dot = logged.stamp().dot();

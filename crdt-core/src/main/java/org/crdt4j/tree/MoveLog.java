@@ -147,6 +147,20 @@ final class MoveLog<N, V> {
         return undone;
     }
 
+    /** Undoes and drops the latest operations of a replica, which another log lacks. Returns false if they are not the last steps. */
+    boolean revertTo(MoveLog<N, V> original, ReplicaId replica, long count) {
+        settle();
+        if (count > steps.size()) {
+            return false;
+        }
+        List<Step<N, V>> undone = undoFrom(steps.size() - (int) count);
+        undone.forEach(forest::forget);
+        author = original.author().copy();
+        state = null;
+        return undone.stream()
+                .allMatch(step -> step.logged().stamp().dot().replica().equals(replica));
+    }
+
     private void redo(Step<N, V> step) {
         forest.apply(step);
         steps.add(step);
