@@ -60,7 +60,7 @@ final class RowClasses {
         private final byte[] bytes;
         private final Set<Integer> lackingIds = new HashSet<>();
         private final ForeignClasses foreign = new ForeignClasses();
-        private final Map<Set<Integer>, Description> extended = new ConcurrentHashMap<>();
+        private final Map<UsedIds, Description> extended = new ConcurrentHashMap<>();
 
         private Description(ClassLayouts layouts) {
             this.layouts = layouts;
@@ -83,14 +83,16 @@ final class RowClasses {
             return layouts.covers(other.layouts) ? this : new Description(layouts.with(other.layouts));
         }
 
-        /** Returns this description with the codec's layouts of some classes. The caller must not change the set afterwards. */
-        Description withOwn(Set<Integer> ids) {
-            if (Collections.disjoint(lackingIds, ids)) {
+        /** Returns this description with the codec's layouts of some classes. The caller must not add ids afterwards. */
+        Description withOwn(UsedIds ids) {
+            if (lackingIds.isEmpty() || ids.isEmpty()) {
                 return this;
             }
             Description description = extended.get(ids);
             if (description == null) {
-                description = new Description(layouts.with(own.only(ids)));
+                Set<Integer> all = ids.toSet();
+                description =
+                        Collections.disjoint(lackingIds, all) ? this : new Description(layouts.with(own.only(all)));
                 if (extended.size() >= MAX_KEPT) {
                     extended.clear();
                 }
