@@ -17,10 +17,12 @@ import org.crdt4j.crdt.OpType;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpCausalLog;
+import org.crdt4j.op.OpGrowOnlySet;
 import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.op.OpRemoveWinsSet;
 import org.crdt4j.op.OpSequence;
 import org.crdt4j.op.OpText;
+import org.crdt4j.op.OpTwoPhaseSet;
 import org.crdt4j.tree.MovableTree;
 import org.crdt4j.tree.TreeOperation;
 import org.junit.jupiter.api.Tag;
@@ -77,6 +79,8 @@ final class RolledBackOperationsTest {
                     OpText.type(),
                     (text, n) -> n < text.length() / 4 ? text.delete(n, n + 1) : text.insert(text.length() / 2, "abc")),
             new Subject<>(OpSequence.<Integer>type(), (list, n) -> list.add(list.size() / 2, n)),
+            new Subject<>(OpGrowOnlySet.<Integer>type(), OpGrowOnlySet::add),
+            new Subject<>(OpTwoPhaseSet.<Integer>type(), (set, n) -> set.contains(n) ? set.remove(n) : set.add(n)),
             new Subject<>(OpCausalLog.<Integer>type(), OpCausalLog::append));
 
     private static TreeOperation<Integer, String> changeOfTree(MovableTree<Integer, String> tree, int node) {
