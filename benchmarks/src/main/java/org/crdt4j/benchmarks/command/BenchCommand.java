@@ -162,6 +162,9 @@ public final class BenchCommand {
                 if (!missing.isEmpty()) {
                     throw new IOException("no figure for " + missing);
                 }
+                if (!run.failed().isEmpty()) {
+                    throw new IOException("no figure for " + String.join("; ", run.failed()));
+                }
             } catch (IOException e) {
                 err.println("crdt bench: " + e.getMessage());
                 incomplete.add(part.title());

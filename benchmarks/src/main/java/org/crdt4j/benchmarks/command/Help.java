@@ -14,13 +14,13 @@ final class Help {
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
           --readme         measures and prints the table of the README, in about four minutes; stores nothing
           --page           measures and rewrites the pages on performance, in 25 minutes or more; the parts for --only:
-                           readme, repeat (a second run of its rows), libraries, updates, objects, nodes, cache, spaces,
-                           clients, editors, and those that are measured only if they are named: bulk, sketch, small,
-                           records (half a minute each at most), start, memory, upkeep, writes, confirmed (about a
-                           minute each), members, checkout, keystrokes, documents (three to six), plain, received,
-                           operations (five to ten), recipes (eight; needs redis-server), service, events (12 to 16),
-                           requests (38), and restart (one), which opens what checkout has stored; --only all
-                           measures every part
+                           readme, repeat (a second run of its rows), libraries, objects, nodes, cache, spaces, clients,
+                           editors, and those that are measured only if they are named: bulk, sketch, small, records
+                           (half a minute each at most), start, memory, upkeep, writes, confirmed (about a minute each),
+                           ways (each type in each way, beside the last release; four), members, checkout, keystrokes,
+                           documents (three to six), plain, received, operations (five to ten), recipes (eight; needs
+                           redis-server), service, events (12 to 16), requests (38), and restart (one), which opens what
+                           checkout has stored; --only all measures every part
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes

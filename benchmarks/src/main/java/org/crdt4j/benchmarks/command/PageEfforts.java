@@ -25,7 +25,7 @@ final class PageEfforts {
     private static int warmupSeconds(Cell cell) {
         Measure measure = cell.measure();
         Section section = measure.section();
-        boolean isPlain = cell.contender().equals("FLOOR") || measure == Measure.TEXT_FLOOR;
+        boolean isPlain = cell.contender().equals("FLOOR");
         return switch (section) {
             case SERVICE -> ServiceSteps.warmupSeconds(measure, Provider.valueOf(cell.contender()), cell.size());
             case PLAIN, RECEIVED -> measure == Measure.RECEIVED_TEXT ? 8 : 4;

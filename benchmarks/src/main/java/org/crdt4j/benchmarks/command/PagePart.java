@@ -33,7 +33,7 @@ enum PagePart {
     CHECKOUT(Section.CHECKOUT),
     RESTART(Section.RESTART),
     DOCUMENTS(Section.DOCUMENTS),
-    UPDATES(Section.UPDATES, Section.TEXT),
+    WAYS(Section.WAYS),
     OBJECTS(Section.OBJECTS, Section.STORAGE),
     NODES(Section.PAIR, Section.CLUSTER),
     WRITES(Section.WRITES),
@@ -84,10 +84,11 @@ enum PagePart {
                     CHECKOUT,
                     RESTART,
                     DOCUMENTS,
+                    WAYS,
                     WRITES,
                     CONFIRMED,
                     KEYSTROKES -> false;
-            case UPDATES, OBJECTS, NODES, README, REPEAT, LIBRARIES, CACHE, SPACES, CLIENTS, EDITORS -> true;
+            case OBJECTS, NODES, README, REPEAT, LIBRARIES, CACHE, SPACES, CLIENTS, EDITORS -> true;
         };
     }
 
@@ -138,7 +139,7 @@ enum PagePart {
     /** Returns the programs that measure the other cells. */
     List<Probe> probes() {
         return switch (this) {
-            case PLAIN, RECEIVED, SERVICE, EVENTS, UPDATES, README, REPEAT, CACHE -> List.of();
+            case PLAIN, RECEIVED, SERVICE, EVENTS, README, REPEAT, CACHE -> List.of();
             case OBJECTS ->
                 List.of(
                         Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),
@@ -155,6 +156,7 @@ enum PagePart {
             case CHECKOUT -> List.of(Probe.checkout(1_000), Probe.checkout(10_000));
             case RESTART -> List.of(Probe.restart(1_000), Probe.restart(10_000));
             case DOCUMENTS -> List.of(Probe.DOCUMENTS);
+            case WAYS -> List.of(Probe.WAYS);
             case MEMBERS -> List.of(Probe.members("OURS"), Probe.members("HAZELCAST"));
             case REQUESTS ->
                 Stream.of("OURS", "HAZELCAST", "FLOOR", "CASES", "PEKKO")
@@ -176,8 +178,7 @@ enum PagePart {
 
     private static Map<String, String> parameters(Cell cell) {
         Map<String, String> parameters = new HashMap<>();
-        if (!Set.of(Section.TEXT, Section.EVENTS, Section.CACHE)
-                .contains(cell.measure().section())) {
+        if (!Set.of(Section.EVENTS, Section.CACHE).contains(cell.measure().section())) {
             parameters.put("contender", cell.contender());
         }
         if (cell.size() > 0) {

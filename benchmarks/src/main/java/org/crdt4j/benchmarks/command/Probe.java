@@ -31,6 +31,7 @@ import org.crdt4j.benchmarks.spaces.ClientsProbe;
 import org.crdt4j.benchmarks.spaces.ManySpacesProbe;
 import org.crdt4j.benchmarks.spaces.SpacesProbe;
 import org.crdt4j.benchmarks.text.TextSizes;
+import org.crdt4j.benchmarks.ways.WaysProbe;
 import org.crdt4j.benchmarks.workload.AllocationProbe;
 import org.crdt4j.benchmarks.workload.ElementHeapProbe;
 import org.crdt4j.benchmarks.workload.SizeProbe;
@@ -86,6 +87,9 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
 
     /** Texts and a tree beside those of Loro and Yjs. */
     static final Probe DOCUMENTS = new Probe("texts and trees", DocumentsProbe.class.getName(), List.of(), 320);
+
+    /** A write of each type in each way. */
+    static final Probe WAYS = new Probe("each type in each way", WaysProbe.class.getName(), List.of(), 240);
 
     /** The upkeep of a fleet, and the first read of a feed. */
     static final Probe UPKEEP = new Probe("upkeep and first reads", UpkeepProbe.class.getName(), List.of(), 50);

@@ -39,6 +39,7 @@ import static org.crdt4j.benchmarks.report.Section.TREE;
 import static org.crdt4j.benchmarks.report.Section.UPDATES;
 import static org.crdt4j.benchmarks.report.Section.UPKEEP;
 import static org.crdt4j.benchmarks.report.Section.VALUES;
+import static org.crdt4j.benchmarks.report.Section.WAYS;
 import static org.crdt4j.benchmarks.report.Section.WORKLOADS;
 import static org.crdt4j.benchmarks.report.Section.WORST;
 import static org.crdt4j.benchmarks.report.Section.WRITES;
@@ -425,6 +426,9 @@ public enum Measure {
 
     RECORD_HEAP(RECORDS, "records", "heap of a record", "record-heap"),
     RECORD_CHANGE(RECORDS, "records", "change one field", "record-change"),
+
+    WAY_TIME(WAYS, "ways", "processor time of a write", "way-time"),
+    WAY_GARBAGE(WAYS, "ways", "bytes allocated by a write", "way-garbage"),
 
     START_FLOOR(START, "start", "add to a HashSet", "start-floor"),
     START_ADD(START, "start", "add to a plain set", "start-add"),

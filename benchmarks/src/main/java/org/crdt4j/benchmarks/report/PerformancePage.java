@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  *   <li>{@code {{origin}}} names the machine, the JDK, the commit and the date of the figures that the page shows.
  *   <li>{@code {{headline}}} and {@code {{agreement}}} are the sentences of {@link Headline}.
  *   <li>{@code {{recipes}}} is the sentence of {@link BesideRedis}.
+ *   <li>{@code {{ways time}}}, {@code {{ways bytes}}} and {@code {{ways release}}} are the tables of {@link WayTables}.
  *   <li>{@code {{loss MEASURE SIZE: WORDS}}} is a sentence for each other library that has a lower figure than ours, and otherwise nothing.
  *       It keeps a loss on a page whose row is on another page. The words name the figure.
  *   <li>{@code {{warm-up}}} and {@code {{rotation}}} say how JMH ran; see {@link StoredMethod}.
@@ -35,10 +36,11 @@ public final class PerformancePage {
     static final String NOT_MEASURED = "not measured";
 
     private static final String RATIO = "ratio ";
+    private static final String WAYS = "ways ";
     private static final String LOSS = "loss ";
     private static final Pattern PLACE = Pattern.compile("\\{\\{(.*?)}}");
-    private static final Pattern NO_CELL =
-            Pattern.compile("origin|headline|agreement|recipes|warm-up|rotation|ratio .*|loss .*|if .*|else|end");
+    private static final Pattern NO_CELL = Pattern.compile(
+            "origin|headline|agreement|recipes|warm-up|rotation|ways .*|ratio .*|loss .*|if .*|else|end");
     private static final Pattern CELL = Pattern.compile("(\\w+)(?: ([A-Z]\\w*))?(?: (\\d+))?( /s)?");
     private static final Pattern CHOICE =
             Pattern.compile("(?s)\\{\\{if (\\w+) before (\\d+)}}(.*?)(?:\\{\\{else}}(.*?))?\\{\\{end}}");
@@ -185,14 +187,20 @@ public final class PerformancePage {
 
     private String origin(SuiteResult result) {
         List<Cell> cells = cells();
+        boolean hasWays = template.contains("{{" + WAYS);
         return result.source(run ->
-                        cells.stream().anyMatch(cell -> cell.in(run.results()).isPresent()))
+                        (hasWays && !run.results().figures(Section.WAYS).isEmpty())
+                                || cells.stream()
+                                        .anyMatch(cell -> cell.in(run.results()).isPresent()))
                 .orElse(NOT_MEASURED);
     }
 
     private static Optional<String> text(String place, Results results) {
         if (place.startsWith(RATIO)) {
             return Cell.parse(place.substring(RATIO.length())).ratioIn(results).map(ratio -> Rounded.of(ratio) + "×");
+        }
+        if (place.startsWith(WAYS)) {
+            return new WayTables(results).named(place.substring(WAYS.length()));
         }
         if (place.startsWith(LOSS)) {
             String[] parts = place.substring(LOSS.length()).split(": ", 2);

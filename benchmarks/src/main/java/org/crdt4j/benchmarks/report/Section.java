@@ -67,6 +67,8 @@ public enum Section {
     WRITES(Kind.PAGE, "One of N writes a second, at both nodes"),
     /** Texts and trees beside those of Loro and Yjs. */
     DOCUMENTS(Kind.PAGE, "A text or a tree after N edits"),
+    /** A write of each type in each way, beside the last release. */
+    WAYS(Kind.PAGE, "A write to an object of N elements"),
     /** One write of many entries. */
     BULK(Kind.PAGE, "A bulk write of N record keys"),
     /** A distinct count beside that of Apache DataSketches. */

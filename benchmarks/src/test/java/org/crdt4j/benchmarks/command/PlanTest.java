@@ -139,6 +139,7 @@ class PlanTest {
                             && part != PagePart.RECORDS
                             && part != PagePart.START
                             && part != PagePart.WRITES
+                            && part != PagePart.WAYS
                             && part != PagePart.DOCUMENTS
                             && part != PagePart.SERVICE,
                     Request.parse(List.of("--page")).wants(part),

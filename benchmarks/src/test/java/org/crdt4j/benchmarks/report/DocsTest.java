@@ -12,7 +12,9 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -220,6 +222,40 @@ class DocsTest {
                 "17",
                 List.of(),
                 results);
+    }
+
+    @Test
+    void ways_haveARowForEachTypeAndSize_andAreBoldWhereTheLastReleaseWins() {
+        JsonArray entries = new JsonArray();
+        for (int size : List.of(0, 1_000)) {
+            Map<String, Integer> nanos = new LinkedHashMap<>();
+            nanos.put(WayTables.floor("map"), 20);
+            nanos.put(WayTables.ours("map", "handle"), 100 + size / 10);
+            nanos.put(WayTables.released("map", "handle"), 150);
+            nanos.forEach((cell, time) -> {
+                entries.add(Results.time(Measure.WAY_TIME, size, cell, time));
+                entries.add(Results.entry(Measure.WAY_GARBAGE, size, cell, size));
+            });
+        }
+        SuiteResult result = SuiteResult.of(ReportTest.run(entries.toString()));
+        PerformancePage page = new PerformancePage("{{ways time}}\n{{ways bytes}}\n{{ways release}}\n{{origin}}\n");
+
+        assertEquals("""
+            | | plain Java | handle |
+            |---|--:|--:|
+            | map | 20 ns | 100 ns |
+            | map of 1,000 | 20 ns | 200 ns |
+            | | plain Java | handle |
+            |---|--:|--:|
+            | map | 0 B | 0 B |
+            | map of 1,000 | 1 kB | 1 kB |
+            | | handle |
+            |---|--:|
+            | map | 1.5×, 1× |
+            | map of 1,000 | **0.75×**, 1× |
+            2 shared cores & more; JDK 17.0.15; commit abc1234; 2026-01-02
+            """, page.render(result));
+        assertEquals("not measured\n".repeat(4), page.render(SuiteResult.of(ReportTest.run(ReportTest.RAW))));
     }
 
     @Test
