@@ -26,8 +26,14 @@ import java.lang.annotation.Target;
  * <p>Only the changed fields and positions are sent. {@link RecordList} changes one item without reading the others. Together with {@link
  * MergeByKey}, this annotation applies to the values of a map.
  *
+ * <p>A listener gets the path {@code tasks/ID/done} for a changed field, {@code tasks/ID} for an added or removed item, and
+ * <code>tasks/&#64;order</code> if the order may have changed. It can ignore <code>tasks/ID/&#64;id</code>, which is a field of the library.
+ *
+ * <p>In JSON the list is an array. Writing JSON can change, move and remove items. A new item is refused, because only its record says how its
+ * fields merge, so convert it to that record first.
+ *
  * <p>A document that has stored the component as a register, a list or a movable list keeps its items, and merges them as before until
- * {@link RecordList#convert} is called. The log says so once.
+ * {@link RecordList#convert} is called.
  *
  * <p>A write of the enclosing record compares a reference for each item. After an addition, a move or a removal, the next read visits all ids.
  * Each such list takes two of the {@linkplain Document#MAX_DEPTH levels of nesting} of its document.

@@ -43,8 +43,10 @@ class ChecklistTest {
         inDublin.write(new Plan(List.of(new Task(id, "Roof", false, List.of()))));
         dublin.deltasSince(madrid.version()).forEach(madrid::receive);
 
-        inDublin.write(new Plan(List.of(new Task(id, "Check the roof", false, List.of("moss")))));
-        inMadrid.update(plan -> plan.at("tasks").records(Task.class, "id").update(id, Task::ticked));
+        Plan shown = inDublin.read(Plan.class);
+        inDublin.write(shown, new Plan(List.of(new Task(id, "Check the roof", false, List.of("moss")))));
+        inMadrid.updateIfPresent(
+                plan -> plan.at("tasks").records(Task.class, "id").update(id, Task::ticked));
         madrid.deltasSince(dublin.version()).forEach(dublin::receive);
 
         Task task = inDublin.read(Plan.class).tasks().get(0);

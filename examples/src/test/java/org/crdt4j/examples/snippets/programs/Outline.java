@@ -21,13 +21,6 @@ public class Outline {
             System.out.println(lines); // prints [book, pack, drive]
             // end
 
-            // snippet: trees-indent
-            outline.update(tree -> tree.move("drive", "pack")); // indent: below the previous sibling
-            List<String> path = outline.read(tree -> tree.path("drive"));
-            System.out.println(path); // prints [trip, pack, drive]
-            outline.update(tree -> tree.moveAfter("drive", "pack")); // outdent: after the parent
-            // end
-
             desk.deltasSince(phone.version()).forEach(phone::receive);
             // snippet: trees-trash
             outline.update(tree -> tree.remove("pack"));
