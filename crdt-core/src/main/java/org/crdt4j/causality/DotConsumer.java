@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import org.crdt4j.annotation.InternalApi;
+
 /** Receives dots as replica and counter, so that stores need not create an object for each dot. */
 @FunctionalInterface
 public interface DotConsumer {
@@ -28,6 +30,7 @@ public interface DotConsumer {
     }
 
     /** Receives every dot as a run, also a single one. */
+    @InternalApi
     @FunctionalInterface
     interface OfRuns extends DotConsumer {
 

@@ -96,7 +96,7 @@ public interface DotCover {
         if (other == NONE || other == this) {
             return this;
         }
-        return this == NONE ? other : new Either(this, other);
+        return this == NONE ? other : new CoverUnion(this, other);
     }
 
     /**
@@ -106,49 +106,6 @@ public interface DotCover {
      * @return a live view of both
      */
     default DotCover without(DotCover other) {
-        return new Difference(this, other);
-    }
-
-    /**
-     * The difference of two covers.
-     *
-     * @param cover a cover
-     * @param leftOut the dots to leave out
-     */
-    record Difference(DotCover cover, DotCover leftOut) implements DotCover {
-
-        @Override
-        public boolean covers(ReplicaId origin, long counter) {
-            return cover.covers(origin, counter) && !leftOut.covers(origin, counter);
-        }
-
-        @Override
-        public long alikeUntil(ReplicaId origin, long low, long high) {
-            return Math.min(cover.alikeUntil(origin, low, high), leftOut.alikeUntil(origin, low, high));
-        }
-    }
-
-    /**
-     * The union of two covers.
-     *
-     * @param one a cover
-     * @param two another cover
-     */
-    record Either(DotCover one, DotCover two) implements DotCover {
-
-        @Override
-        public boolean covers(ReplicaId origin, long counter) {
-            return one.covers(origin, counter) || two.covers(origin, counter);
-        }
-
-        @Override
-        public long contiguous(ReplicaId origin) {
-            return Math.max(one.contiguous(origin), two.contiguous(origin));
-        }
-
-        @Override
-        public long alikeUntil(ReplicaId origin, long low, long high) {
-            return Math.min(one.alikeUntil(origin, low, high), two.alikeUntil(origin, low, high));
-        }
+        return new CoverDifference(this, other);
     }
 }

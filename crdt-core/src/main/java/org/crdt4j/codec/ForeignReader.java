@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.crdt4j.crdt.UnknownValue;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.ForeignValue;
@@ -20,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 record ForeignReader(ValueClasses classes, Limits limits, Map<Integer, List<ClassLayout>> layouts) {
 
     /** Returns the content of a value, unless it is unknown for another reason than a missing registration. */
-    Optional<Object> open(UnknownValue value) {
-        ValueReader in = new ValueReader(new ByteReader(value.bytes(), limits), classes);
+    Optional<Object> open(byte[] unknownValue) {
+        ValueReader in = new ValueReader(new ByteReader(unknownValue, limits), classes);
         try {
             return Optional.of(in.withForeign(this, () -> in.readWhole(false, false)))
                     .filter(ForeignValue::isIn);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.hooks.DeclaredChanges;
 
 /** Checks and extends the descriptions of classes in the rows that one codec reads. Most rows have the same few, so it keeps them. Thread-safe. */
 final class RowClasses {

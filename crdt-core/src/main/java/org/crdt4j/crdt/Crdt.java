@@ -4,6 +4,7 @@ package org.crdt4j.crdt;
 import java.util.function.Consumer;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.hooks.Stability;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,7 @@ public interface Crdt<D extends Delta<D>, C> {
      * known replicas.
      */
     @InternalApi
+    @SuppressWarnings("exports") // only this library calls it
     default void compact(Stability stability) {
         if (!stability.keepsTraces()) {
             compact(stability.seenByAll());

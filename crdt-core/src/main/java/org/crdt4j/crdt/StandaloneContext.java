@@ -9,6 +9,7 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.hooks.DeclaredChanges;
 import org.crdt4j.internal.SplitMix;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.VersionedCrdtSerializer;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.hooks.DeclaredChanges;
 import org.crdt4j.internal.Shrinking;
 import org.jspecify.annotations.Nullable;
 

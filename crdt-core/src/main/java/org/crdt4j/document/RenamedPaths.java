@@ -3,7 +3,7 @@ package org.crdt4j.document;
 
 import java.util.List;
 import java.util.Objects;
-import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.hooks.DeclaredChanges;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,8 +12,8 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Crdt;
-import org.crdt4j.crdt.Renames;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.hooks.Renames;
 import org.crdt4j.internal.Collisions;
 import org.crdt4j.internal.ReadOnlyList;
 import org.crdt4j.internal.ReadOnlyMap;
@@ -69,7 +69,7 @@ final class FormReader implements WireInput {
     }
 
     private Object readWithRenames() {
-        Renames renames = Renames.read(in);
+        Renames renames = RenamesFormat.read(in);
         Crdt<?, ?> object = (Crdt<?, ?>) readValue();
         Copies.adopt(object, renames);
         return object;

@@ -22,10 +22,10 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Mergeable;
-import org.crdt4j.crdt.Renames;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.document.Document;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.hooks.Renames;
 import org.crdt4j.internal.Collisions;
 import org.crdt4j.map.NestingMap;
 import org.jspecify.annotations.Nullable;
@@ -148,7 +148,7 @@ final class FormWriter implements WireOutput {
             if (!renames.isEmpty()
                     && typed.crdtType().name().contains(Document.type().name())) {
                 out.writeCount(WITH_RENAMES);
-                renames.write(out);
+                RenamesFormat.write(renames, out);
             }
         }
     }

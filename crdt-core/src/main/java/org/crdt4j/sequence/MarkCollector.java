@@ -13,7 +13,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.Stamped;
-import org.crdt4j.crdt.Stability;
+import org.crdt4j.hooks.Stability;
 import org.jspecify.annotations.Nullable;
 
 /**

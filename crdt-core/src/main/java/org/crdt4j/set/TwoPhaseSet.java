@@ -26,6 +26,7 @@ import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.internal.ValueRole;
+import org.crdt4j.reports.SetChangeCollector;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -215,7 +216,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
             boolean hasRemovals = removed.addAll(delta.removed);
             return present.addAll(delta.present) || hasRemovals;
         }
-        SetChange.Collector<E> changes = hasObserver() ? new SetChange.Collector<>() : null;
+        SetChangeCollector<E> changes = hasObserver() ? new SetChangeCollector<>() : null;
         boolean grew = false;
         for (E element : delta.removed.all()) {
             if (removed.add(element)) {

@@ -11,8 +11,6 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
@@ -61,7 +59,7 @@ public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOpe
      * @param <V> the names of the nodes
      */
     static <N, V> WireFormat<TreeOperation<N, V>> format() {
-        return new Format<>();
+        return new OperationFormat<>();
     }
 
     /**
@@ -129,59 +127,6 @@ public sealed interface TreeOperation<N, V> extends Reissuable.Operation<TreeOpe
 
         private Object writeReplace() {
             return SerialForm.of(this);
-        }
-    }
-
-    /** Writes one number for the kind and the optional parts, then the node and the parts. */
-    final class Format<N, V> implements WireFormat<TreeOperation<N, V>> {
-
-        private static final int WITH_PARENT = 1;
-        private static final int WITH_NAME = 2;
-        private static final int RENAME = 4;
-        private static final int REMOVE = 5;
-
-        private Format() {}
-
-        @Override
-        public void write(TreeOperation<N, V> operation, WireOutput out) {
-            if (operation instanceof Move<N, V> move) {
-                out.writeCount((move.parent.isPresent() ? WITH_PARENT : 0) + (move.name.isPresent() ? WITH_NAME : 0));
-                out.writeKey(move.node);
-                move.parent.ifPresent(out::writeKey);
-                move.name.ifPresent(out::writeValue);
-            } else if (operation instanceof Rename<N, V> rename) {
-                out.writeCount(RENAME);
-                out.writeKey(rename.node);
-                out.writeValue(rename.name);
-            } else if (operation instanceof OrderedMove<N, V> ordered) {
-                /* Older releases refuse another number as damage, but keep an object that has a mark. */
-                out.writeCount(REMOVE);
-                out.writeMark();
-                ordered.write(out);
-            } else {
-                out.writeCount(REMOVE);
-                out.writeKey(operation.node());
-            }
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public TreeOperation<N, V> read(WireInput in) {
-            long kind = in.readCount();
-            if (kind > REMOVE) {
-                throw WireInput.corrupt("no operation of a tree: " + kind);
-            }
-            if (kind == REMOVE) {
-                N removed = (N) in.readKeyOrMark();
-                return removed == null ? OrderedMove.read(in) : new Remove<>(removed);
-            }
-            N node = (N) in.readKey();
-            if (kind == RENAME) {
-                return new Rename<>(node, (V) in.readValue());
-            }
-            Optional<N> parent = (kind & WITH_PARENT) == 0 ? Optional.empty() : Optional.of((N) in.readKey());
-            Optional<V> name = (kind & WITH_NAME) == 0 ? Optional.empty() : Optional.of((V) in.readValue());
-            return new Move<>(node, parent, name);
         }
     }
 }

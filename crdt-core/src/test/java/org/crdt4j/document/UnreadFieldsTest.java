@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
-import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.hooks.DeclaredChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.junit.jupiter.api.Test;

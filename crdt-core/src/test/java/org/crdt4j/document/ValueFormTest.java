@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.crdt4j.crdt.DeclaredChanges;
+import org.crdt4j.hooks.DeclaredChanges;
 import org.junit.jupiter.api.Test;
 
 /** How the values of a component's class are written in annotations, and what its default is. */

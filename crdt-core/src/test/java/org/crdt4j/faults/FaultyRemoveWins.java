@@ -18,6 +18,7 @@ import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.reports.SetChangeCollector;
 import org.crdt4j.set.AddWinsSetLawsTest;
 import org.crdt4j.set.RemoveWinsSetLawsTest;
 import org.crdt4j.set.RemoveWinsSetLawsTest.Kind;
@@ -133,7 +134,7 @@ final class FaultyRemoveWins extends CausalCrdt<DotMap<String, RemoveWins>, SetC
 
     @Override
     public @Nullable SetChange<String> change(DotMap<String, RemoveWins> before, DotMap<String, RemoveWins> after) {
-        SetChange.Collector<String> changes = new SetChange.Collector<>();
+        SetChangeCollector<String> changes = new SetChangeCollector<>();
         before.forEach((element, events) -> changes.put(element, isIn(events), isIn(after.get(element))));
         after.forEach((element, events) -> changes.put(element, isIn(before.get(element)), isIn(events)));
         return changes.change();

@@ -12,10 +12,10 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.EnumHistory;
-import org.crdt4j.crdt.DeclaredChanges;
-import org.crdt4j.crdt.Renames;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.document.Document;
+import org.crdt4j.hooks.DeclaredChanges;
+import org.crdt4j.hooks.Renames;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
@@ -138,7 +138,7 @@ class PlainHistoriesTest {
         var renames = new Renames(
                 Map.of("R", List.of(new DeclaredChanges.Component(List.of("a", "b"), true, null, "a"))),
                 Map.of("E", Map.of("X", "Y")));
-        WireFormat<Renames> format = Formats.of(Renames::write, Renames::read);
+        WireFormat<Renames> format = Formats.of(RenamesFormat::write, RenamesFormat::read);
         byte[] golden = HexFormat.of().parseHex("01" + "01815201" + "140281618162018161" + "16018145160181588159");
         assertArrayEquals(golden, OLDER.encode(format, renames));
         assertEquals(renames, OLDER.decode(format, golden));

@@ -36,7 +36,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.LastWriterWinsRegister;
-import org.crdt4j.replica.BuiltinTypes;
+import org.crdt4j.replica.types.BuiltinTypes;
 import org.crdt4j.sequence.Text;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.VersionedCrdtSerializer;

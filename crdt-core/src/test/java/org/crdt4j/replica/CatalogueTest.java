@@ -23,6 +23,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.register.Stages;
+import org.crdt4j.replica.types.BuiltinTypes;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.sketch.BloomFilter;
 import org.junit.jupiter.params.ParameterizedTest;

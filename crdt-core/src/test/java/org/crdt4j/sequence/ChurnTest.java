@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.Stability;
+import org.crdt4j.hooks.Stability;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedList;
 import org.crdt4j.replica.ReplicatedMovableList;

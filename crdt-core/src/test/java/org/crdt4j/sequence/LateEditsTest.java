@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Passage;
-import org.crdt4j.crdt.Stability;
+import org.crdt4j.hooks.Stability;
 import org.crdt4j.op.OpText;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
-import org.crdt4j.crdt.Stability;
+import org.crdt4j.hooks.Stability;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.sequence.Editable;

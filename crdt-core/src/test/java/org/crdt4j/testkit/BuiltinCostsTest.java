@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.OpType;
-import org.crdt4j.replica.BuiltinTypes;
+import org.crdt4j.replica.types.BuiltinTypes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

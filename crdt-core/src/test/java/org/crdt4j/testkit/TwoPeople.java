@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.crdt.Stability;
+import org.crdt4j.hooks.Stability;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 

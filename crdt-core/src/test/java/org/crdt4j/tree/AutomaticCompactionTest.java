@@ -9,8 +9,8 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Tagged;
+import org.crdt4j.hooks.Stability;
 import org.junit.jupiter.api.Test;
 
 class AutomaticCompactionTest {

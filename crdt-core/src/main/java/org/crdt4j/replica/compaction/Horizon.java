@@ -4,7 +4,7 @@ package org.crdt4j.replica.compaction;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.Stability;
+import org.crdt4j.hooks.Stability;
 
 /**
  * How far the replicas have come, as a value that can be compared; see {@link Stability}.

@@ -9,7 +9,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.OldTraces;
+import org.crdt4j.hooks.OldTraces;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.Milestone;
 import org.crdt4j.replica.store.Milestone.Kind;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.Stability;
+import org.crdt4j.hooks.Stability;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;

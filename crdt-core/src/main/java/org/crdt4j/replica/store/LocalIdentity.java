@@ -3,7 +3,7 @@ package org.crdt4j.replica.store;
 
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.crdt.RightsRule;
+import org.crdt4j.hooks.RightsRule;
 import org.crdt4j.internal.RollbackActions;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;

@@ -24,7 +24,7 @@ public record Milestone(Kind kind, long millis, String dots, VersionVector event
     public enum Kind {
         /** These events had happened. */
         EVENTS("e"),
-        /** These dots were traces, see {@link org.crdt4j.crdt.OldTraces}. */
+        /** These dots were traces, see {@link org.crdt4j.hooks.OldTraces}. */
         TRACES("t"),
         /** These events had happened, and that is so long ago that their traces may be dropped. */
         FORGOTTEN("f");

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.crdt.DeclaredChanges;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.hooks.DeclaredChanges;
 
 /**
  * The context of the empty object on which an update is tried. It knows the registered classes, so that a record gets its real form.

@@ -162,7 +162,7 @@ final class HouseRulesTest {
             "threads",
             "internal.CloseListeners",
             "crdt.PrintableText",
-            "crdt.RightsRule",
+            "hooks.RightsRule",
             "codec.ClassConflict",
             "codec.ClassLayout",
             "codec.ClassLayouts",

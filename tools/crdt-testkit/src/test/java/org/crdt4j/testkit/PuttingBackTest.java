@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.crdt.Stability;
+import org.crdt4j.hooks.Stability;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.replica.host.ReplicaHost;

@@ -2,8 +2,8 @@
 package org.crdt4j.spaces.rights;
 
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.crdt.RightsRule;
 import org.crdt4j.error.InsufficientRightsException;
+import org.crdt4j.hooks.RightsRule;
 import org.crdt4j.spaces.replica.host.InitialContent;
 
 /**

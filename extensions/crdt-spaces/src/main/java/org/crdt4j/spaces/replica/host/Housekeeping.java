@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.RightsRule;
+import org.crdt4j.hooks.RightsRule;
 import org.crdt4j.internal.TwinOwner;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.compaction.TraceWarning;

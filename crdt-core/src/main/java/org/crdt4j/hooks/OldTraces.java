@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.crdt;
+package org.crdt4j.hooks;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.crdt;
+package org.crdt4j.hooks;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.internal.Shrinking;
 
@@ -24,11 +21,6 @@ public record Renames(Map<String, List<Component>> records, Map<String, Map<Stri
         implements DeclaredChanges {
 
     static final Renames EMPTY = new Renames(Map.of(), Map.of());
-
-    private static final int MAX_SHARED = 16;
-
-    /* A record is analysed once for each instance of its declarations, so equal ones are shared. */
-    private static final Map<Renames, Renames> SHARED = new ConcurrentHashMap<>();
 
     /** Returns what some declarations rename in some classes. */
     public static Renames of(DeclaredChanges changes, Collection<Class<?>> classes) {
@@ -80,51 +72,5 @@ public record Renames(Map<String, List<Component>> records, Map<String, Map<Stri
             }
         });
         return new Constants(renamed, Map.of(), null);
-    }
-
-    /** Writes the form that {@link #read} reads. */
-    public void write(WireOutput out) {
-        out.writeSize(records.size());
-        records.forEach((type, components) -> {
-            out.writeValue(type);
-            out.writeSize(components.size());
-            for (Component component : components) {
-                out.writeValue(component.names());
-                out.writeCount(component.exists() ? 1 : 0);
-                out.writeValue(Objects.requireNonNullElse(component.earlyName(), ""));
-            }
-        });
-        out.writeValue(enums);
-    }
-
-    /** Reads the form that {@link #write} writes. */
-    public static Renames read(WireInput in) {
-        Renames read = new Renames(new TreeMap<>(), new TreeMap<>());
-        for (int left = in.readSize(); left > 0; left--) {
-            List<Component> components = new ArrayList<>();
-            read.records.put((String) in.readValue(), components);
-            for (int more = in.readSize(); more > 0; more--) {
-                components.add(readComponent(in));
-            }
-        }
-        ((Map<?, ?>) in.readValue())
-                .forEach((type, constants) -> ((Map<?, ?>) constants)
-                        .forEach((stored, present) ->
-                                read.constantsIn((String) type).put((String) stored, (String) present)));
-        if (SHARED.size() >= MAX_SHARED) {
-            SHARED.clear();
-        }
-        return SHARED.computeIfAbsent(read, same -> same);
-    }
-
-    private static Component readComponent(WireInput in) {
-        List<String> names =
-                ((List<?>) in.readValue()).stream().map(String.class::cast).toList();
-        if (names.isEmpty()) {
-            throw WireInput.corrupt("a component without a name");
-        }
-        boolean exists = in.readFlag();
-        String early = (String) in.readValue();
-        return new Component(List.copyOf(names), exists, null, early.isEmpty() ? null : early);
     }
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.crdt;
+package org.crdt4j.hooks;
 
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.DotStore;
 
 /** The leases that an object measures outside of its state. A copy of the state alone would begin them again. */
 @InternalApi
@@ -13,7 +14,7 @@ public interface Leasing {
      *
      * @param known the writes that this object had before, whose leases stay as they are
      */
-    void resumeLeases(Delta<?> stored, DotCover known, long nowMillis);
+    void resumeLeases(DotStore<?> stored, DotCover known, long nowMillis);
 
     /**
      * Gives the entries of another object of the same type, which was just joined, the rest of the leases that they have there.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.crdt;
+package org.crdt4j.hooks;
 
 import java.util.List;
 import java.util.Map;
@@ -72,13 +72,12 @@ public interface DeclaredChanges {
     }
 
     /** Returns these declarations for the values that are stored by name, such as the cases of a sealed type. */
-    @SuppressWarnings("exports") // only this library calls it
     default Registrations registrations() {
         return type -> false;
     }
 
     /** Returns a value whose classes only its writer has registered, in a form that the conversion of a sealed type reads. */
-    default Optional<Object> contentOf(UnknownValue value) {
+    default Optional<Object> contentOf(byte[] unknownValue) {
         return Optional.empty();
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.crdt;
+package org.crdt4j.hooks;
 
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
