@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 
 /**
@@ -16,4 +17,5 @@ import org.crdt4j.causality.ReplicaId;
  * has it
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
+@InternalApi
 public record LocalEvent(ReplicaId origin, long first, long last, byte[] message, boolean isWhole) {}

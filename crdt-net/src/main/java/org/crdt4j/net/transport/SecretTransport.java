@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import org.crdt4j.annotation.InternalApi;
 
 /**
  * Protects another transport with a shared secret: both ends prove that they know it, and every byte is encrypted and authenticated with
  * AES-256-GCM under keys of that one connection. All nodes that know the secret are trusted equally.
  */
+@InternalApi
 public final class SecretTransport implements Transport {
     private final Transport carrier;
     private final KeyRing secrets;

@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.crdt4j.annotation.InternalApi;
 
 /**
  * Plain TCP over blocking sockets of the JDK, without encryption or authentication. It is therefore limited to the loopback interface
  * unless created with {@link #insecure()}.
  */
+@InternalApi
 public final class TcpTransport implements Transport {
     private static final int BACKLOG = 128;
     private static final Pattern NUMERIC = Pattern.compile("[0-9.]+|.*:.*|.*/.*");

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
+import org.crdt4j.annotation.InternalApi;
 
 /**
  * TLS 1.3 over TCP, with a certificate at both ends. Older versions are refused. The trust manager of the context decides which
@@ -13,6 +14,7 @@ import javax.net.ssl.SSLContext;
  *
  * <p>The accepting thread does not wait for the handshake, which is done by {@link Transport.Connection#authenticate}.
  */
+@InternalApi
 public final class TlsTransport implements Transport {
     private final SSLContext context;
     private final LongSupplier clock;
