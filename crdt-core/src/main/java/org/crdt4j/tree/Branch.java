@@ -3,7 +3,6 @@ package org.crdt4j.tree;
 
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.crdt4j.tree.ChildOrder.SortKey;
 import org.jspecify.annotations.Nullable;
 
 /** Anything that can have children: a node, the root of the tree, the trash. */
@@ -17,7 +16,7 @@ class Branch<N, V> {
 
     /** The children by their positions; null until a node is put here with a position. */
     @Nullable
-    ChildOrder<N, V> ordered;
+    ChildOrder<N, Node<N, V>> ordered;
 
     /** The number of nodes below; only valid while the forest counts them. */
     int below;
@@ -141,6 +140,15 @@ class Branch<N, V> {
         @Nullable
         SortKey<N> key() {
             return order == null ? null : order.key;
+        }
+
+        /* Only operations with the same dot have equal keys. */
+        static <N, V> int compareKeys(Node<N, V> one, Node<N, V> other) {
+            if (one == other) {
+                return 0;
+            }
+            int byKey = Objects.requireNonNull(one.key()).compareTo(Objects.requireNonNull(other.key()));
+            return byKey != 0 ? byKey : Objects.requireNonNull(one.order).compareTo(Objects.requireNonNull(other.order));
         }
     }
 }

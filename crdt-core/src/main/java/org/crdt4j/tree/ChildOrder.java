@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +13,16 @@ import java.util.TreeSet;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.PositionPath;
-import org.crdt4j.tree.Branch.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The ordered children of one parent, and its anchors. An anchor is the place of a node that was put there without a position. It stays when the
  * node leaves, so the positions that follow it keep their meaning.
+ *
+ * @param <N> the ids of the nodes
+ * @param <C> the children
  */
-final class ChildOrder<N, V> {
+final class ChildOrder<N, C> {
 
     /* Each anchor has a label, by which keys are compared. Labels never leave this replica: a state has only the order of the anchors. */
 
@@ -27,23 +30,11 @@ final class ChildOrder<N, V> {
 
     private final Map<N, PositionPath> labels = new HashMap<>();
     private final NavigableMap<PositionPath, N> anchors = new TreeMap<>();
-    private final NavigableSet<Node<N, V>> children = new TreeSet<>(ChildOrder::compare);
+    private final NavigableSet<C> children;
     private boolean isSuspended;
 
-    /**
-     * A position that can be compared with those of its siblings.
-     *
-     * @param label the label of its anchor; null if it has none
-     */
-    record SortKey<N>(@Nullable PositionPath label, ChildPosition<N> position) implements Comparable<SortKey<N>> {
-
-        @Override
-        public int compareTo(SortKey<N> other) {
-            int byAnchor = (label == null || other.label == null)
-                    ? Boolean.compare(label != null, other.label != null)
-                    : label.compareTo(other.label);
-            return byAnchor != 0 ? byAnchor : position.compareLevels(other.position);
-        }
+    ChildOrder(Comparator<C> byKey) {
+        children = new TreeSet<>(byKey);
     }
 
     /**
@@ -96,22 +87,13 @@ final class ChildOrder<N, V> {
         return new SortKey<>(anchor == null ? null : Objects.requireNonNull(labels.get(anchor)), position);
     }
 
-    /* Only operations with the same dot have equal keys. */
-    private static <N, V> int compare(Node<N, V> one, Node<N, V> other) {
-        if (one == other) {
-            return 0;
-        }
-        int byKey = Objects.requireNonNull(one.key()).compareTo(Objects.requireNonNull(other.key()));
-        return byKey != 0 ? byKey : Objects.requireNonNull(one.order).compareTo(Objects.requireNonNull(other.order));
-    }
-
-    boolean contains(Node<N, V> child) {
+    boolean contains(C child) {
         return children.contains(child);
     }
 
     /** Adds a child that has its key, and returns the one that follows it; null if it is the last, or if sorting is suspended. */
     @Nullable
-    Node<N, V> add(Node<N, V> child) {
+    C add(C child) {
         if (isSuspended) {
             return null;
         }
@@ -119,7 +101,7 @@ final class ChildOrder<N, V> {
         return children.higher(child);
     }
 
-    void remove(Node<N, V> child) {
+    void remove(C child) {
         children.remove(child);
     }
 

@@ -12,7 +12,8 @@ final class SiblingOrder<N> implements Comparable<SiblingOrder<N>> {
     private long rank;
 
     /** The place among ordered siblings; null while they are not ordered. */
-    ChildOrder.@Nullable SortKey<N> key;
+    @Nullable
+    SortKey<N> key;
 
     /** Where the node was before, if the operation has removed it. */
     @Nullable
