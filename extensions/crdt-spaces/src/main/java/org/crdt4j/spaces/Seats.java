@@ -21,6 +21,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.access.AccessLog;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.loaded.LoadedSpace;
@@ -29,7 +30,6 @@ import org.crdt4j.spaces.log.AuthorMarks;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.protocol.Output;
 import org.crdt4j.spaces.protocol.Secrets;
-import org.crdt4j.spaces.store.AccessLog;
 import org.crdt4j.spaces.store.QuietFollower;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -152,6 +152,7 @@ public final class Seats {
     }
 
     /** Returns a new reader and writer of the changes of access for the spaces with a prefix. It throws once the spaces are closed. */
+    @SuppressWarnings("exports") // only crdt-yjs calls it
     public AccessLog accessLog(String prefix, LongSupplier nanoTime) {
         String topic = Long.toHexString(new Output().text(prefix).hash());
         return new AccessLog(host::store, Secrets.SPACE, topic, nanoTime);

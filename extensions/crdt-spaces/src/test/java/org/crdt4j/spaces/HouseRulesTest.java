@@ -46,6 +46,7 @@ final class HouseRulesTest {
             Map.entry("store", 2),
             Map.entry("socket", 2),
             Map.entry("cache", 2),
+            Map.entry("access", 3),
             Map.entry("runtime", 3),
             Map.entry("servlet", 3),
             Map.entry("sync", 3),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import org.crdt4j.spaces.store.AccessLog;
+import org.crdt4j.spaces.access.AccessLog;
 
 /**
  * Carries the calls of {@link YEditors#accessChangedEverywhere} between servers. An implementation has a listener, which gets the names of

@@ -15,7 +15,7 @@ import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedExpiringMap;
 import org.crdt4j.replica.Subscription;
-import org.crdt4j.spaces.store.AccessLog;
+import org.crdt4j.spaces.access.AccessLog;
 import org.crdt4j.threads.Workers;
 
 /**

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.Seats;
-import org.crdt4j.spaces.store.AccessLog;
+import org.crdt4j.spaces.access.AccessLog;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.threads.LogLimit;
 import org.crdt4j.spaces.threads.SerialQueue;

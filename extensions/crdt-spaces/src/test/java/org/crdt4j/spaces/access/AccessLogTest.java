@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.store;
+package org.crdt4j.spaces.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +17,9 @@ import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
 import org.junit.jupiter.api.Test;
 
 final class AccessLogTest {

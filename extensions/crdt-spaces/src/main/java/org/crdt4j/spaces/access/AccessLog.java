@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.spaces.store;
+package org.crdt4j.spaces.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,6 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
