@@ -5,9 +5,9 @@ import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import org.crdt4j.testkit.conformance.ConformanceRunner;
-import org.crdt4j.testkit.conformance.MalformedFileException;
-import org.crdt4j.testkit.conformance.TypeRegistry;
+import org.crdt4j.examples.conformance.ConformanceRunner;
+import org.crdt4j.examples.conformance.MalformedFileException;
+import org.crdt4j.examples.conformance.TypeRegistry;
 
 /** Runs {@code crdt conformance DIR}: prints a line per case and the totals. */
 final class ConformanceCommand {
