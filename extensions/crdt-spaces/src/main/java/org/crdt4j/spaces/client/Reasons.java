@@ -43,8 +43,7 @@ final class Reasons {
     static final SyncReason TOO_MANY_SPACES =
             new SyncReason(Kind.LIMIT, "the client has more spaces than the server allows: leave some");
 
-    /* A server may say goodbye before it knows the capabilities of the client, and release 0.3.0 names no kinds at all. So the beginnings of
-     * these sentences are part of the protocol. */
+    /* The beginnings of the sentences with which servers before 2.0.0 say goodbye or refuse an upload. */
     private static final Map<String, Kind> SENTENCES = Map.of(
             "the server does not accept the token", Kind.LOGIN_NEEDED,
             "the client has sent no valid token", Kind.LOGIN_NEEDED,

@@ -119,8 +119,14 @@ public sealed interface Frame {
     /** The token is no longer valid. The server sends nothing of any space until it has another. */
     record Renew() implements Frame {}
 
-    /** Why the server closes the connection. */
+    /** Why the server closes the connection. A {@link ByeKind} follows, unless the server has a release before 2.0.0. */
     record Bye(String reason) implements Frame {}
+
+    /**
+     * The kind of the {@link Bye} before it. It needs no capability, since older clients read nothing after that frame. So it also reaches a
+     * client that is refused before it has announced any.
+     */
+    record ByeKind(SyncReason.Kind kind) implements Frame {}
 
     /** The tags of the groups whose digests differ, by the number of the group. */
     record Tags(Map<Integer, List<Long>> groups) implements Frame {}

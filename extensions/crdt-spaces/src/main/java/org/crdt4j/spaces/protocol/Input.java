@@ -97,12 +97,15 @@ public final class Input {
 
     /** Reads a reason whose message has at most some bytes. A kind of a later release is read as {@code OTHER}. */
     public SyncReason reason(int mostBytes) {
+        return new SyncReason(kind(), text(mostBytes));
+    }
+
+    SyncReason.Kind kind() {
         String name = text(MAX_NAME_BYTES);
-        SyncReason.Kind kind = Arrays.stream(SyncReason.Kind.values())
+        return Arrays.stream(SyncReason.Kind.values())
                 .filter(each -> each.name().equals(name))
                 .findAny()
                 .orElse(SyncReason.Kind.OTHER);
-        return new SyncReason(kind, text(mostBytes));
     }
 
     public CausalContext events() {

@@ -58,7 +58,11 @@ public final class Output {
 
     /** Writes a reason: the name of its kind, and its message. */
     public Output reason(SyncReason reason) {
-        return text(reason.kind().name()).text(reason.message());
+        return kind(reason.kind()).text(reason.message());
+    }
+
+    Output kind(SyncReason.Kind kind) {
+        return text(kind.name());
     }
 
     public Output events(CausalContext events) {

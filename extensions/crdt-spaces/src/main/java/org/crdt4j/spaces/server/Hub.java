@@ -115,7 +115,7 @@ public final class Hub implements SocketEndpoint {
         Session session = new Session(this, handshake, connection);
         sessions.add(session);
         if (isClosed) {
-            session.end(Session.GOING_AWAY, "the server is closing");
+            session.endWithTheEndpoint();
         }
         return session;
     }
@@ -283,7 +283,7 @@ public final class Hub implements SocketEndpoint {
     /** Closes all connections, and those that are opened later. */
     public void close() {
         isClosed = true;
-        sessions.forEach(session -> session.end(Session.GOING_AWAY, "the server is closing"));
+        sessions.forEach(Session::endWithTheEndpoint);
         news.close();
         replacements.close();
     }

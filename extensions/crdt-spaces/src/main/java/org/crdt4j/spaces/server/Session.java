@@ -34,13 +34,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Session implements QueuedSession {
 
-    static final int GOING_AWAY = 1001;
+    private static final int GOING_AWAY = 1001;
     private static final int VIOLATION = 1008;
     private static final int FAILED = 1011;
     private static final int RECONNECT = 1012;
 
-    /* Clients tell the kind of a reason by its beginning. With this one they connect again, and do not ask their user to log in. */
-    private static final String LOGIN_IS_DUE = "the server is closing the connection to check the login again";
+    /* Clients before 2.0.0 tell the kind of a goodbye by the beginning of its sentence, so the sentences stay as they are. */
+    private static final SyncReason CLOSING = new SyncReason(Kind.NO_NETWORK, "the server is closing");
+
+    /* With this kind a client connects again, and does not ask its user to log in. */
+    private static final SyncReason LOGIN_IS_DUE =
+            new SyncReason(Kind.NO_NETWORK, "the server is closing the connection to check the login again");
 
     private static final int HELLO_BYTES = Frame.MAX_TOKEN_BYTES + 64;
     private static final int TOKEN_TICKS = 30 * EndpointSettings.TICKS_A_SECOND;
@@ -501,7 +505,7 @@ final class Session implements QueuedSession {
         } catch (Throwable failure) {
             hub.failed("a client cannot be served now", failure);
             SyncReason reason = new SyncReason(Kind.SERVER_CANNOT_STORE, "the server has failed");
-            end(FAILED, reason.message());
+            end(FAILED, reason);
             hub.refusals.add(user == null ? null : user.name(), null, reason);
         }
     }
@@ -509,18 +513,24 @@ final class Session implements QueuedSession {
     private void refuse(@Nullable String userName, SyncReason reason) {
         if (!isOver) {
             hub.refusals.add(userName, null, reason);
-            end(VIOLATION, reason.message());
+            end(VIOLATION, reason);
         }
     }
 
-    /** Closes the connection, also while the queue waits for the application. Thread-safe. */
-    void end(int code, String reason) {
+    /** Closes the connection because the endpoint is closed. Thread-safe. */
+    void endWithTheEndpoint() {
+        end(GOING_AWAY, CLOSING);
+    }
+
+    /* Any thread may close the connection, also while the queue waits for the application. */
+    private void end(int code, SyncReason reason) {
         if (!isOver) {
             isOver = true;
             try {
-                Hub.LOGGER.log(Level.DEBUG, "a client is disconnected: {0}", reason);
-                connection.send(Frames.encode(new Frame.Bye(reason)));
-                connection.close(code, reason);
+                Hub.LOGGER.log(Level.DEBUG, "a client is disconnected: {0}", reason.message());
+                connection.send(Frames.encode(new Frame.Bye(reason.message())));
+                connection.send(Frames.encode(new Frame.ByeKind(reason.kind())));
+                connection.close(code, reason.message());
             } catch (Error failure) {
                 abort.run();
                 Shortage.rethrowOthers(failure);

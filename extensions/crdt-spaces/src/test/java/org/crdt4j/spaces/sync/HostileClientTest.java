@@ -43,6 +43,7 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -130,6 +131,10 @@ final class HostileClientTest {
         }
     }
 
+    private static List<Frame> goodbye(String sentence, Kind kind) {
+        return List.of(new Frame.Bye(sentence), new Frame.ByeKind(kind));
+    }
+
     private static Replica writer(ReplicaId identity) {
         return Replica.builder("eve").id(identity).open();
     }
@@ -164,7 +169,8 @@ final class HostileClientTest {
         server.tick(Duration.ofSeconds(30));
 
         for (Raw each : List.of(early, wrong, newer, silent)) {
-            assertEquals(List.of(new Frame.Bye(each.farewell)), List.copyOf(each.received));
+            Kind kind = each == wrong || each == silent ? Kind.LOGIN_NEEDED : Kind.OTHER;
+            assertEquals(goodbye(each.farewell, kind), List.copyOf(each.received));
         }
         assertTrue(newer.farewell.contains("version 1 of the protocol"));
     }
@@ -360,7 +366,7 @@ final class HostileClientTest {
         for (int space = 0; space < Frame.WINDOW; space++) {
             eve.say(new Frame.Sync("list/" + space, SignedVersion.NONE, false, NOTHING, new byte[0]));
         }
-        assertEquals(List.of(new Frame.Bye("the client does not wait for its answers")), List.copyOf(eve.received));
+        assertEquals(goodbye("the client does not wait for its answers", Kind.OTHER), List.copyOf(eve.received));
     }
 
     @Test
@@ -393,7 +399,7 @@ final class HostileClientTest {
         for (int attempt = 0; attempt < 2; attempt++) {
             Raw more = new Raw();
             more.say(new Frame.Hello(Frame.VERSION, KEY, "eve"));
-            assertEquals(List.of(new Frame.Bye("a user may have 1000 connections")), List.copyOf(more.received));
+            assertEquals(goodbye("a user may have 1000 connections", Kind.LIMIT), List.copyOf(more.received));
             more.session.closed();
         }
 
