@@ -47,8 +47,9 @@ final class RenamesFormat {
         }
         ((Map<?, ?>) in.readValue())
                 .forEach((type, constants) -> ((Map<?, ?>) constants)
-                        .forEach((stored, present) ->
-                                read.enums().computeIfAbsent((String) type, any -> new TreeMap<>()).put((String) stored, (String) present)));
+                        .forEach((stored, present) -> read.enums()
+                                .computeIfAbsent((String) type, any -> new TreeMap<>())
+                                .put((String) stored, (String) present)));
         if (SHARED.size() >= MAX_SHARED) {
             SHARED.clear();
         }

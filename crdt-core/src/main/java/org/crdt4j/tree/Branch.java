@@ -148,7 +148,9 @@ class Branch<N, V> {
                 return 0;
             }
             int byKey = Objects.requireNonNull(one.key()).compareTo(Objects.requireNonNull(other.key()));
-            return byKey != 0 ? byKey : Objects.requireNonNull(one.order).compareTo(Objects.requireNonNull(other.order));
+            return byKey != 0
+                    ? byKey
+                    : Objects.requireNonNull(one.order).compareTo(Objects.requireNonNull(other.order));
         }
     }
 }

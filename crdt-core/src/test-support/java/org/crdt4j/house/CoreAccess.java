@@ -22,7 +22,8 @@ import org.crdt4j.annotation.InternalApi;
 public final class CoreAccess {
     private static final String ROOT = "org.crdt4j.";
     private static final String OTHER_MODULES = ROOT + "(spaces(?!\\.replica\\.)|kafka)\\..*";
-    private static final String INNER_PACKAGES = ROOT + "(internal|platform|reports|codec\\.kryo|(spaces\\.)?replica\\..+)";
+    private static final String INNER_PACKAGES =
+            ROOT + "(internal|platform|reports|codec\\.kryo|(spaces\\.)?replica\\..+)";
 
     private CoreAccess() {}
 
