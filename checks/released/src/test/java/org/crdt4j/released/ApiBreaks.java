@@ -67,6 +67,9 @@ final class ApiBreaks {
 
     private static Stream<String> of(JApiClass type) {
         String name = type.getFullyQualifiedName();
+        if (type.getChangeStatus() == JApiChangeStatus.REMOVED) {
+            return named(name, type); // that line stands for its members too
+        }
         return Stream.of(
                         named(name, type),
                         named(name, type.getSuperclass()),
