@@ -442,6 +442,11 @@ public final class CausalDelivery<O> {
                 stability().map(CausalStability::snapshot));
     }
 
+    /* returns the latest time that was created or accepted */
+    HybridTimestamp latest() {
+        return latest;
+    }
+
     /* a test compares this with the number of operations */
     long lookups() {
         return buffer.lookups();

@@ -73,7 +73,7 @@ class CountsAndSketchesAllocationTest {
     void incrementingByAnOperation() {
         try (Replica replica = Replica.builder("a").open()) {
             var visits = replica.operations("visits", OpPnCounter.type());
-            assertEachAtMost(2_100, "an operation", any -> visits.update(OpPnCounter::increment));
+            assertEachAtMost(1_500, "an operation", any -> visits.update(OpPnCounter::increment));
         }
     }
 
