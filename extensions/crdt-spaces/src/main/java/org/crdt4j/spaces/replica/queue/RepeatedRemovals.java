@@ -2,6 +2,7 @@
 package org.crdt4j.spaces.replica.queue;
 
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.crdt.Causal;
 
@@ -16,17 +17,23 @@ final class RepeatedRemovals {
     /** Takes the next edit, given the numbers of its transaction. Returns the dots that it removes after an earlier edit has done so. */
     CausalContext take(Causal<?> delta, CausalContext events) {
         CausalContext dots = delta.context().minus(events).minus(CausalContext.of(delta.store()));
-        MutableCausalContext repeated = new MutableCausalContext();
-        dots.forEachInterval((origin, first, last) -> {
+        CausalContext repeated = common(dots, removed);
+        removed.addAll(dots);
+        return repeated;
+    }
+
+    /** Returns those of a few dots that a large set has too. It does not copy that set, since each edit of a long queue may ask. */
+    static CausalContext common(CausalContext few, DotCover many) {
+        MutableCausalContext common = new MutableCausalContext();
+        few.forEachInterval((origin, first, last) -> {
             for (long from = first; from <= last; ) {
-                long until = removed.alikeUntil(origin, from, last);
-                if (removed.covers(origin, from)) {
-                    repeated.addInterval(origin, from, until);
+                long until = many.alikeUntil(origin, from, last);
+                if (many.covers(origin, from)) {
+                    common.addInterval(origin, from, until);
                 }
                 from = until + 1;
             }
         });
-        removed.addAll(dots);
-        return repeated.snapshot();
+        return common.snapshot();
     }
 }
