@@ -9,7 +9,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.internal.Maxima;
-import org.crdt4j.serial.StoredFields;
+import org.crdt4j.serial.instances.StoredFields;
 import org.jspecify.annotations.Nullable;
 
 /**

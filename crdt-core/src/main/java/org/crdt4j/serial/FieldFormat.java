@@ -5,6 +5,7 @@ import java.lang.reflect.Constructor;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import org.crdt4j.serial.instances.StoredFields;
 import org.jspecify.annotations.Nullable;
 
 /** Names the classes that Kryo can store field by field, as it did up to 0.5.0. Their fields are therefore a stored format. */

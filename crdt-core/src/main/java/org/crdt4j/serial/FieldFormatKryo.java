@@ -7,6 +7,7 @@ import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.serializers.FieldSerializer;
+import org.crdt4j.serial.instances.StoredFields;
 import org.jspecify.annotations.Nullable;
 
 /** A Kryo that reads and writes the {@link FieldFormat}. */

@@ -7,6 +7,7 @@ import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import com.esotericsoftware.kryo.kryo5.serializers.FieldSerializer;
+import org.crdt4j.serial.instances.StoredFields;
 import org.jspecify.annotations.Nullable;
 
 /** The same as {@link FieldFormatKryo}, for the Kryo in the package {@code com.esotericsoftware.kryo.kryo5}. */

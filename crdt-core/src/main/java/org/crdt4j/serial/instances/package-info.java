@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Creates instances without a constructor, with the part of Kryo that can do so. This package is not exported.
+ * How instances are made field by field: without a constructor for a copy, and from the fields that a Kryo has stored. This package is
+ * not exported.
  */
 @NullMarked
 package org.crdt4j.serial.instances;

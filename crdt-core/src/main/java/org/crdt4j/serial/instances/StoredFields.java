@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.serial;
+package org.crdt4j.serial.instances;
 
 import org.crdt4j.annotation.InternalApi;
 
