@@ -9,7 +9,9 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
@@ -52,6 +54,18 @@ final class VisibleEntries<K, S extends DotStore<S>, V> extends AbstractMap<K, V
     @Override
     public int size() {
         return size.getAsInt();
+    }
+
+    /* The inherited form creates an entry for each key. */
+    @Override
+    public void forEach(BiConsumer<? super K, ? super V> action) {
+        Objects.requireNonNull(action, "action");
+        for (int row = 0; row < snapshot.size(); row++) {
+            V shown = valueOf(row);
+            if (shown != null) {
+                action.accept(snapshot.key(row), shown);
+            }
+        }
     }
 
     @Override

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ final class CopyingViews {
     }
 
     private static <E> Set<E> ofElements(Set<E> stored, ReadCopies copies) {
-        return Collections.unmodifiableSet(new OfSet<>(stored, copies::elementOf, copies::hasMade));
+        return Collections.unmodifiableSet(new OfElements<>(stored, copies));
     }
 
     private record Mapped<E>(Iterator<E> stored, UnaryOperator<E> copy) implements Iterator<E> {
@@ -117,16 +116,15 @@ final class CopyingViews {
         }
     }
 
-    private static final class OfSet<E> extends AbstractSet<E> implements Serializable {
+    /** The view of a set. As a function, it returns the copy of an element. */
+    private abstract static class OfSet<E> extends AbstractSet<E> implements Serializable, UnaryOperator<E> {
 
         private final Set<E> stored;
-        private final UnaryOperator<E> copy;
-        private final Predicate<@Nullable Object> isCopy;
+        final ReadCopies copies;
 
-        OfSet(Set<E> stored, UnaryOperator<E> copy, Predicate<@Nullable Object> isCopy) {
+        OfSet(Set<E> stored, ReadCopies copies) {
             this.stored = stored;
-            this.copy = copy;
-            this.isCopy = isCopy;
+            this.copies = copies;
         }
 
         @Override
@@ -141,12 +139,12 @@ final class CopyingViews {
 
         @Override
         public boolean contains(@Nullable Object element) {
-            return stored.contains(element) || isCopy.test(element);
+            return stored.contains(element);
         }
 
         @Override
         public Iterator<E> iterator() {
-            return new Mapped<>(stored.iterator(), copy);
+            return new Mapped<>(stored.iterator(), this);
         }
 
         /* A stored collection may print itself in another order than it iterates, so that equal ones look the same. */
@@ -155,8 +153,53 @@ final class CopyingViews {
             return stored.toString();
         }
 
-        private Object writeReplace() {
+        final Object writeReplace() {
             return Collections.unmodifiableSet(new LinkedHashSet<>(this));
+        }
+    }
+
+    private static final class OfElements<E> extends OfSet<E> {
+
+        OfElements(Set<E> stored, ReadCopies copies) {
+            super(stored, copies);
+        }
+
+        @Override
+        public E apply(E element) {
+            return copies.elementOf(element);
+        }
+
+        @Override
+        public boolean contains(@Nullable Object element) {
+            return super.contains(element) || copies.hasMade(element);
+        }
+    }
+
+    private static final class OfKeys<K> extends OfSet<K> {
+
+        OfKeys(Set<K> stored, ReadCopies copies) {
+            super(stored, copies);
+        }
+
+        @Override
+        public K apply(K key) {
+            return copies.keyOf(key);
+        }
+    }
+
+    private static final class OfEntries<K, V> extends OfSet<Map.Entry<K, V>> {
+
+        OfEntries(Set<Map.Entry<K, V>> stored, ReadCopies copies) {
+            super(stored, copies);
+        }
+
+        @Override
+        public Map.Entry<K, V> apply(Map.Entry<K, V> entry) {
+            K key = copies.keyOf(entry.getKey());
+            V value = copies.valueOf(entry.getValue());
+            return key == entry.getKey() && value == entry.getValue()
+                    ? entry
+                    : new AbstractMap.SimpleImmutableEntry<>(key, value);
         }
     }
 
@@ -198,23 +241,17 @@ final class CopyingViews {
 
         @Override
         public Set<K> keySet() {
-            return Collections.unmodifiableSet(new OfSet<>(stored.keySet(), copies::keyOf, key -> false));
+            return Collections.unmodifiableSet(new OfKeys<>(stored.keySet(), copies));
         }
 
         @Override
         public Set<Entry<K, V>> entrySet() {
-            return Collections.unmodifiableSet(new OfSet<>(stored.entrySet(), this::entryOf, entry -> false));
+            return Collections.unmodifiableSet(new OfEntries<>(stored.entrySet(), copies));
         }
 
         @Override
         public Collection<V> values() {
             return Collections.unmodifiableCollection(super.values());
-        }
-
-        private Entry<K, V> entryOf(Entry<K, V> entry) {
-            K key = copies.keyOf(entry.getKey());
-            V value = copies.valueOf(entry.getValue());
-            return key == entry.getKey() && value == entry.getValue() ? entry : new SimpleImmutableEntry<>(key, value);
         }
 
         @Override

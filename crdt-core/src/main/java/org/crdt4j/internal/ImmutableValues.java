@@ -59,6 +59,36 @@ public enum ImmutableValues {
         }
     };
 
+    /** How the instances of a class are searched. One look-up of this is much faster than tests for several interfaces. */
+    private enum Form {
+        IMMUTABLE,
+        INDEXED_LIST,
+        COLLECTION,
+        MAP,
+        OTHER
+    }
+
+    private record Kind(Form form, Mutability mutability, boolean isSorted) {}
+
+    private static final PerClass<Kind> KINDS = new PerClass<>() {
+        @Override
+        protected Kind computeValue(Class<?> type) {
+            boolean isSorted = SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type);
+            return new Kind(formOf(type), Mutability.ofClass(type), isSorted);
+        }
+    };
+
+    private static Form formOf(Class<?> type) {
+        if (Mutability.ofClass(type) == Mutability.IMMUTABLE) {
+            return Form.IMMUTABLE;
+        } else if (Map.class.isAssignableFrom(type)) {
+            return Form.MAP;
+        } else if (List.class.isAssignableFrom(type) && RandomAccess.class.isAssignableFrom(type)) {
+            return Form.INDEXED_LIST;
+        }
+        return Collection.class.isAssignableFrom(type) ? Form.COLLECTION : Form.OTHER;
+    }
+
     private static Shape ofRecord(Class<?> type) {
         List<RecordPart> components = RecordType.of(type).parts();
         InstanceFields fields = InstanceFields.of(type);
@@ -105,14 +135,20 @@ public enum ImmutableValues {
     }
 
     private boolean include(@Nullable Object value, int depth) {
-        if (value == null || Mutability.of(value) == Mutability.IMMUTABLE) {
+        return value == null || value instanceof String || includeObject(value, depth);
+    }
+
+    private boolean includeObject(Object value, int depth) {
+        if (value instanceof Optional<?> optional) {
+            return depth <= Contents.MAX_DEPTH && include(optional.orElse(null), depth + 1);
+        }
+        Kind kind = KINDS.get(value.getClass());
+        if (kind.form == Form.IMMUTABLE) {
             return true;
         } else if (depth > Contents.MAX_DEPTH) {
             return false;
-        } else if (value instanceof Optional<?> optional) {
-            return include(optional.orElse(null), depth + 1);
-        } else if (value instanceof Collection || value instanceof Map) {
-            return isFixed(value, depth) && includeContentOf(value, depth + 1);
+        } else if (kind.form != Form.OTHER) {
+            return isFixed(kind, depth) && includeContentOf(value, kind.form, depth + 1);
         } else if (value instanceof AbstractMap.SimpleImmutableEntry<?, ?> entry) {
             return include(entry.getKey(), depth + 1) && include(entry.getValue(), depth + 1);
         }
@@ -127,7 +163,10 @@ public enum ImmutableValues {
             if (shape.isBean && (content instanceof Collection || content instanceof Map)) {
                 return false;
             }
-            if (!((content != null && part.hasImmutableElements) ? isFixed(content, depth) : include(content, depth))) {
+            boolean isImmutable = content != null && part.hasImmutableElements
+                    ? isFixed(KINDS.get(content.getClass()), depth)
+                    : include(content, depth);
+            if (!isImmutable) {
                 return false;
             }
         }
@@ -135,24 +174,32 @@ public enum ImmutableValues {
     }
 
     /* A view that is not inside of a value is the snapshot of a whole object, which is too large to search. */
-    private boolean isFixed(Object container, int depth) {
-        Mutability mutability = Mutability.of(container);
+    private boolean isFixed(Kind container, int depth) {
+        Mutability mutability = container.mutability;
         if (this == STORED) {
             return mutability == Mutability.FIXED_ELEMENTS || (mutability == Mutability.READ_ONLY_VIEW && depth > 0);
         }
-        return mutability == Mutability.FIXED_ELEMENTS
-                && !(container instanceof SortedSet || container instanceof SortedMap);
+        return mutability == Mutability.FIXED_ELEMENTS && !container.isSorted;
     }
 
-    private boolean includeContentOf(Object container, int depth) {
-        int size = container instanceof Map<?, ?> map ? map.size() : ((Collection<?>) container).size();
+    private boolean includeContentOf(Object container, Form form, int depth) {
+        if (container instanceof ReadOnlySet<?> set && set.hasFewSimpleElements()) {
+            return true;
+        }
+        int size = switch (form) {
+            case MAP -> ((Map<?, ?>) container).size();
+            case INDEXED_LIST -> ((List<?>) container).size();
+            default -> ((Collection<?>) container).size();
+        };
         boolean isNoted = this == STORED && size >= LARGE;
         if (size == 0 || (isNoted && SEARCHED.of(container) != null)) {
             return true;
         }
-        boolean isImmutable = container instanceof Map<?, ?> map
-                ? includeEntriesOf(map, depth)
-                : includeElementsOf((Collection<?>) container, depth);
+        boolean isImmutable = switch (form) {
+            case MAP -> includeEntriesOf((Map<?, ?>) container, depth);
+            case INDEXED_LIST -> includeItemsOf((List<?>) container, depth);
+            default -> includeElementsOf((Collection<?>) container, depth);
+        };
         if (isImmutable && isNoted) {
             SEARCHED.keep(container, true);
         }
@@ -160,7 +207,8 @@ public enum ImmutableValues {
     }
 
     private boolean includeEntriesOf(Map<?, ?> map, int depth) {
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
+        Map<?, ?> content = map instanceof ReadOnlyMap<?, ?> view ? view.content() : map;
+        for (Map.Entry<?, ?> entry : content.entrySet()) {
             if (!include(entry.getKey(), depth) || !include(entry.getValue(), depth)) {
                 return false;
             }
@@ -168,16 +216,18 @@ public enum ImmutableValues {
         return true;
     }
 
-    private boolean includeElementsOf(Collection<?> elements, int depth) {
-        if (elements instanceof List<?> list && elements instanceof RandomAccess) { // without an iterator
-            for (int index = 0; index < list.size(); index++) {
-                if (!include(list.get(index), depth)) {
-                    return false;
-                }
+    /* It needs no iterator. */
+    private boolean includeItemsOf(List<?> list, int depth) {
+        for (int index = 0; index < list.size(); index++) {
+            if (!include(list.get(index), depth)) {
+                return false;
             }
-            return true;
         }
-        for (Object element : elements) {
+        return true;
+    }
+
+    private boolean includeElementsOf(Collection<?> elements, int depth) {
+        for (Object element : elements instanceof ReadOnlySet<?> view ? view.content() : elements) {
             if (!include(element, depth)) {
                 return false;
             }

@@ -29,6 +29,11 @@ public final class ReadOnlyMap<K extends @Nullable Object, V extends @Nullable O
         this.content = content;
     }
 
+    /** Returns the entries without a protecting view. The caller must not change them. */
+    Map<K, V> content() {
+        return content;
+    }
+
     @Override
     public int size() {
         return content.size();
