@@ -43,7 +43,7 @@ final class KeptSum<S extends DotStore<S>> extends DotSum {
         if (row < 0) {
             return;
         }
-        DotColumn<S> dots = packed(table, row);
+        DotColumn<S> dots = table.packed(row);
         if (dots == null) {
             replaced = table.store(row);
         } else if (isVisible(dots, row)) {
@@ -64,19 +64,12 @@ final class KeptSum<S extends DotStore<S>> extends DotSum {
     }
 
     private void add(DotTable<?, S> table, int row) {
-        DotColumn<S> dots = packed(table, row);
+        DotColumn<S> dots = table.packed(row);
         if (dots == null) {
             visible.forEach(table.store(row), this);
         } else if (isVisible(dots, row)) {
             accept(dots.replica(row), dots.counter(row));
         }
-    }
-
-    /* returns the column if it has the only dot of a row, which is then read without creating a store */
-    private @Nullable DotColumn<S> packed(DotTable<?, S> table, int row) {
-        return table.column() instanceof DotColumn<S> dots && table.override(row) == null && dots.isOne(row)
-                ? dots
-                : null;
     }
 
     private static boolean isVisible(DotColumn<?> dots, int row) {
