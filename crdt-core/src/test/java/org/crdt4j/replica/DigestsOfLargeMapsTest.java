@@ -4,6 +4,7 @@ package org.crdt4j.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
+import org.crdt4j.platform.ObjectSizes;
 import org.crdt4j.replica.inspect.HeapSize;
 import org.crdt4j.replica.message.Fingerprint;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ final class DigestsOfLargeMapsTest {
 
     private record Kind(
             String name,
+            int bytesOfEntry,
             BiConsumer<ReplicaObjects, Integer> put,
             BiConsumer<ReplicaObjects, Integer> remove,
             Consumer<ReplicaObjects> snapshot) {
@@ -42,29 +45,33 @@ final class DigestsOfLargeMapsTest {
 
     static Stream<Kind> kinds() {
         return Stream.of(
-                ofSet("set", objects -> objects.set("o")),
-                ofSet("remove-wins set", objects -> objects.removeWinsSet("o")),
-                ofSet("last-writer-wins set", objects -> objects.lastWriterWinsSet("o")),
+                ofSet("set", 48, objects -> objects.set("o")),
+                ofSet("remove-wins set", 96, objects -> objects.removeWinsSet("o")),
+                ofSet("last-writer-wins set", 62, objects -> objects.lastWriterWinsSet("o")),
                 new Kind(
                         "map",
+                        62,
                         (objects, key) -> objects.map("o").put(key, "value"),
                         (objects, key) -> objects.map("o").remove(key),
                         objects -> objects.map("o").snapshot()),
                 new Kind(
                         "expiring map",
+                        168,
                         (objects, key) -> objects.expiringMap("o").put(key, "value", Duration.ofSeconds(1 + key)),
                         (objects, key) -> objects.expiringMap("o").remove(key),
                         objects -> objects.expiringMap("o").snapshot()),
                 new Kind(
                         "counter map",
+                        140,
                         (objects, key) -> objects.counterMap("o").increment(key),
                         (objects, key) -> objects.counterMap("o").remove(key),
                         objects -> objects.counterMap("o").snapshot()));
     }
 
-    private static Kind ofSet(String name, Function<ReplicaObjects, ReplicatedSet<Integer>> set) {
+    private static Kind ofSet(String name, int bytesOfEntry, Function<ReplicaObjects, ReplicatedSet<Integer>> set) {
         return new Kind(
                 name,
+                bytesOfEntry,
                 (objects, key) -> set.apply(objects).add(key),
                 (objects, key) -> set.apply(objects).remove(key),
                 objects -> set.apply(objects).snapshot());
@@ -109,6 +116,8 @@ final class DigestsOfLargeMapsTest {
             }
             long busy = HeapSize.of(replica.state());
             assertTrue(busy < 1.05 * filled, () -> filled + " bytes when filled, and " + busy + " when busy");
+            assumeTrue(ObjectSizes.ofObject(1, 0) == 16, "the limits are for compressed references");
+            assertTrue(busy <= (long) keys * kind.bytesOfEntry, () -> busy / keys + " bytes for an entry with its key");
         }
     }
 
