@@ -22,12 +22,15 @@ public final class Corrections {
             Map.entry("the mark of a record", MarkedRecords::haveOtherNumbers),
             Map.entry("an empty field after an edit", GuessedWitnesses::leaveNoEmptyField),
             Map.entry("an edit beside a deletion", GuessedWitnesses::leaveNoHalfRecord),
+            Map.entry("getters in a write without a trial", Corrections::gettersRunLessOften),
             Map.entry("a peer's time beyond maxSkew", TimeCorrections::writeOfPeerIsAccepted),
             Map.entry("one note for an expiry", Corrections::expiryMakesFewerEvents));
 
     private static final Set<String> NO_CONTENT = Set.of("{}", "[]", "\"\"", "false", "0 as Long");
 
     private static final Pattern EVENT_NUMBER = Pattern.compile("(?<=[{ ][12]=)\\d+(?=[,}])");
+
+    private static final Pattern GETTER_CALLS = Pattern.compile("(\\w+)=(\\d+)");
 
     private Corrections() {}
 
@@ -77,6 +80,26 @@ public final class Corrections {
                         .replaceAll("")
                         .equals(EVENT_NUMBER.matcher(it.was()).replaceAll(""))
                 && IntStream.range(0, was.size()).allMatch(index -> is.get(index) <= was.get(index));
+    }
+
+    private static boolean gettersRunLessOften(Difference it) {
+        if (!it.aspect().equals(AnyCalls.GETTERS)
+                || !it.subject().matches("handle (record|document)")
+                || !it.is().matches("\\{(\\w+=\\d+(, )?)*}")) {
+            return false;
+        }
+        Map<String, Integer> was = callsIn(it.was());
+        return callsIn(it.is()).entrySet().stream()
+                .allMatch(calls -> calls.getValue() <= was.getOrDefault(calls.getKey(), 0));
+    }
+
+    private static Map<String, Integer> callsIn(String getters) {
+        Map<String, Integer> calls = new TreeMap<>();
+        GETTER_CALLS
+                .matcher(getters)
+                .results()
+                .forEach(getter -> calls.put(getter.group(1), Integer.valueOf(getter.group(2))));
+        return calls;
     }
 
     private static List<Long> numbersIn(String versions) {
