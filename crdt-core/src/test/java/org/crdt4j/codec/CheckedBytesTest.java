@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -116,7 +115,11 @@ final class CheckedBytesTest {
     @Test
     void description_isMadeOnceForEachSetOfClasses() {
         RowClasses.Description none = CODEC.rowClasses().none();
-        assertSame(none.withOwn(Set.of(100)), none.withOwn(new HashSet<>(List.of(100))));
+        UsedIds first = new UsedIds();
+        UsedIds second = new UsedIds();
+        first.add(100);
+        second.add(100);
+        assertSame(none.withOwn(first), none.withOwn(second));
     }
 
     @Test
