@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.cache.Unconfirmed;
@@ -91,7 +93,7 @@ final class DeviceLog {
 
     /** Issues the queue again, and changes nothing; see {@link UnsentQueue#reissue}. */
     <R> Optional<Reissued<R>> reissue(VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
-        verdicts.haveReturned(queue.originsOf(returned));
+        verdicts.haveReturned(queue.eventsOf(returned));
         return queue.reissue(log(), confirmed, verdicts, identities);
     }
 
@@ -104,12 +106,19 @@ final class DeviceLog {
         messages.addAll(step.additions());
         replace(step.replacements());
         reception.run();
-        boolean unusedToo = loaded.addMessages(stored -> {
-            ReplicaHost.of(loaded.replica())
-                    .log()
-                    .replay(step.additions()); // the objects have them already, but the version does not
-            stored.addAll(step.additions());
-        });
+        CausalContext older = newEventsOfReturned(step);
+        for (byte[] addition : step.additions()) {
+            boolean hasReturned = !older.isEmpty() && older.covers(queue.eventsOf(List.of(addition)));
+            loaded.add(hasReturned ? RETURNED : null, addition);
+        }
+    }
+
+    /* Returned work stays older than the entries before it when a step gives it a new identity. */
+    private CausalContext newEventsOfReturned(Reissued<?> step) {
+        CausalContext before = queue.eventsOf(returned);
+        MutableCausalContext after = new MutableCausalContext();
+        step.moved().stream().filter(move -> before.covers(move.from())).forEach(move -> after.addAll(move.to()));
+        return after.snapshot();
     }
 
     /** Gives the present time to the entries that are dated in the future, and returns whether there are any. They stay in their places. */

@@ -176,6 +176,14 @@ final class OutcomesSimulationTest {
                 tell(790_000_031, Set.of(21, 47, 67, 70, 72, 73)::contains).map(Failure::cause));
     }
 
+    /** In these steps, work is held back when it returns after a revocation, and a rule then refuses a newer write of its key. */
+    @Test
+    void returnedWorkUnderANewIdentityRemovesNoNewerWrite() {
+        assertEquals(
+                Optional.empty(),
+                tell(820_000_673, Set.of(29, 42, 48, 49, 56, 60, 67)::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }

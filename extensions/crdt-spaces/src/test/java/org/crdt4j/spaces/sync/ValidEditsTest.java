@@ -489,6 +489,37 @@ final class ValidEditsTest {
     }
 
     @Test
+    void revokedWorkThatIsHeldBackOnItsReturnRemovesNoLaterWrite() {
+        beginWith(space -> space.flag("started").enable());
+        space().update(tx -> {
+            tx.list("photos").add(LARGE);
+            tx.multiValueRegister("drink").assign("water");
+            tx.multiValueRegister("food").assign("bread");
+        });
+        devices.access.put("ann " + SPACE, Access.NONE);
+        server.endpoint().accessChanged(SPACE);
+        ann.goOnline();
+        until(() -> !setAside().isEmpty() && space().list("photos").isEmpty());
+        space().multiValueRegister("drink").assign("tea");
+        space().multiValueRegister("food").assign("cake");
+        withAPrice(tx -> {
+            tx.multiValueRegister("drink").assign("wine");
+            tx.multiValueRegister("food").delete();
+        });
+        restart();
+        devices.access.put("ann " + SPACE, Access.WRITE);
+        send();
+        sendToALargerServer();
+
+        assertEquals(
+                Set.of("water", "tea"),
+                Set.copyOf(office().multiValueRegister("drink").values()));
+        assertEquals(
+                Set.of("bread", "cake"),
+                Set.copyOf(office().multiValueRegister("food").values()));
+    }
+
+    @Test
     void changesThatAreDatedInTheFutureAreRefusedOneByOne() {
         beginWith(space -> space.map("prices").put("tea", 2));
         ann.cable().skew = Duration.ofDays(400);

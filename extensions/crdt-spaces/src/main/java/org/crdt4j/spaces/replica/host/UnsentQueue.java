@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
@@ -92,11 +94,12 @@ public final class UnsentQueue {
         return new UnsentState(host, this, messages);
     }
 
-    /** Returns the identities of the entries in some messages. Takes no lock. */
-    public Set<ReplicaId> originsOf(List<byte[]> some) {
-        Set<ReplicaId> origins = new HashSet<>();
-        some.forEach(bytes -> PushJoin.pushesIn(messages.decode(bytes)).forEach(push -> origins.add(push.origin())));
-        return origins;
+    /** Returns the events of the entries in some messages. Takes no lock. */
+    public CausalContext eventsOf(List<byte[]> some) {
+        MutableCausalContext events = new MutableCausalContext();
+        some.forEach(bytes -> PushJoin.pushesIn(messages.decode(bytes))
+                .forEach(push -> events.addInterval(push.origin(), push.first(), push.last())));
+        return events.snapshot();
     }
 
     /** Returns the names of the objects that have changes beyond a version. */

@@ -155,7 +155,7 @@ public final class Reissuer<R> {
 
     private void take(QueuedEntry<R> entry) {
         entry.take(replays);
-        if (verdicts.returned.contains(entry.push.origin())) {
+        if (entry.isIn(verdicts.returned)) {
             entry.edits.forEach(ObjectReplay.Edit::markAsReturned);
         }
         entry.verdict = verdicts.of(entry.push.origin(), entry.push.last());

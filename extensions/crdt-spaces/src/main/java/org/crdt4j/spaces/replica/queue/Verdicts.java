@@ -64,7 +64,7 @@ public final class Verdicts<R> {
     final MutableCausalContext joining = new MutableCausalContext();
     final Map<ReplicaId, Verdict<R>> earlier = new HashMap<>();
     final Set<ReplicaId> released = new HashSet<>();
-    final Set<ReplicaId> returned = new HashSet<>();
+    final MutableCausalContext returned = new MutableCausalContext();
     final Map<String, Verdict<R>> byObject = new HashMap<>();
     final List<byte[]> otherDefaults = new ArrayList<>();
 
@@ -82,9 +82,9 @@ public final class Verdicts<R> {
         holdsNothing = true;
     }
 
-    /** Names the identities of work that has returned after a revocation. Its user had not seen the other entries before it in the log. */
-    public void haveReturned(Set<ReplicaId> identities) {
-        returned.addAll(identities);
+    /** Names the entries of work that has returned after a revocation. Its user had not seen the other entries before it in the log. */
+    public void haveReturned(CausalContext events) {
+        returned.addAll(events);
     }
 
     /** Sets the entries with some events aside, as one piece of work. */
