@@ -12,6 +12,13 @@ export const MOVED = {
 
 // These pages still exist, but no longer have these anchors.
 export const MOVED_SECTIONS = {
+  'docs/guide/records.html': {
+    'parts-that-are-hidden': 'docs/guide/record-details.html#parts-that-are-hidden',
+    'arrays-and-beans': 'docs/guide/record-details.html#arrays-and-beans',
+    'getters': 'docs/guide/record-details.html#getters',
+    'sealed-types': 'docs/guide/record-details.html#sealed-types',
+    'generic-records': 'docs/guide/record-details.html#generic-records',
+  },
   'docs/reference/compatibility.html': {
     'from-130': 'docs/reference/compatibility.html#from-earlier-releases',
     'from-120': 'docs/reference/compatibility.html#from-earlier-releases',
