@@ -184,6 +184,14 @@ final class OutcomesSimulationTest {
                 tell(820_000_673, Set.of(29, 42, 48, 49, 56, 60, 67)::contains).map(Failure::cause));
     }
 
+    /** In these steps, a user clears initial content before the sign-in, and a rule refuses a later change of that object. */
+    @Test
+    void clearedInitialContentLetsAStateBeRefusedInPart() {
+        assertEquals(
+                Optional.empty(),
+                tell(820_000_844, Set.of(2, 3, 9, 20)::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }

@@ -149,6 +149,34 @@ final class FirstSignInTest {
     }
 
     @Test
+    void aRefusedObjectWhoseDefaultsWereDeletedTakesNoOtherOneWithIt() {
+        Server strict = devices.server(
+                new MemoryStore(),
+                settings -> settings,
+                endpoint -> endpoint.rule((user, upload) ->
+                        upload.names().contains("tags") ? Verdict.refuse("it is closed") : Verdict.accept()));
+        Space office = strict.space("s");
+        done(office.confirm(() -> office.initialize(tx -> tx.set("tags").add("default"))));
+        withoutServer(alone -> {
+            Space space = alone.space("s");
+            space.initialize(tx -> tx.set("tags").add("default"));
+            space.set("tags").delete();
+            space.set("notes").add("milk");
+            space.history().erase();
+        });
+        Device ann = devices.device(() -> "ann", new Cable(strict.endpoint()), file);
+        until(() -> !ann.spaces().sync().setAside().isEmpty());
+
+        assertEquals(Set.of("default"), ann.synced("s").set("tags").snapshot());
+        assertEquals(Set.of("milk"), office.set("notes").snapshot());
+        assertEquals(
+                List.of(Set.of("tags")),
+                ann.spaces().sync().setAside().stream()
+                        .map(SetAsideWork::objects)
+                        .toList());
+    }
+
+    @Test
     void workShowsAnOperationThatFollowsBothASnapshotAndOperationsOfOthers() {
         Server strict = devices.server(
                 new MemoryStore(),

@@ -77,7 +77,7 @@ public final class Adoption {
                             adoption.add(change.apply(each, source.parts().knownTypes())));
         }
         ReplicaHost.of(target).atomically(() -> {
-            initial.forEach(adoption::repeatDeletion);
+            initial.forEach(content -> adoption.repeatDeletion(content, identities));
             adoption.after.values().forEach(adoption::finish);
             return true;
         });
@@ -139,8 +139,11 @@ public final class Adoption {
         return from == null || to == null ? identity : IdentityChange.moved(identity, from, to);
     }
 
-    /* The source may have deleted initial content and dropped its object. The server may have the same content, and has to hear of that. */
-    private void repeatDeletion(byte[] message) {
+    /*
+     * The source may have deleted initial content and dropped its object. The server may have the same content, and has to hear of that. The
+     * deletion is a change of the user, which a rule may refuse, so it gets an identity of the device.
+     */
+    private void repeatDeletion(byte[] message, Supplier<ReplicaId> identities) {
         Message.Push content = (Message.Push) codec.decode(MessageFormat.INSTANCE, message);
         CrdtType<?, ?, ?> type = source.parts().knownTypes().find(content.row().type());
         boolean isKept = target.parts()
@@ -149,8 +152,10 @@ public final class Adoption {
                 .find(content.row().name(), type.name())
                 .filter(entry -> entry.clock().contiguous(content.origin()) > 0)
                 .isPresent();
-        if (!isKept && type instanceof CausalType<?, ?, ?> && target.version().get(content.origin()) > 0) {
-            add(encode(new InitialEvents(codec).withdrawal(type, content)));
+        boolean isInEffect = target.version().get(content.origin()) > 0
+                && !InitialContent.isWithdrawnIn(target.version(), content.origin());
+        if (!isKept && isInEffect && type instanceof CausalType<?, ?, ?>) {
+            add(encode(new InitialEvents(codec).removal(type, content, identities.get())));
         }
     }
 

@@ -86,10 +86,14 @@ public final class InitialEvents {
     }
 
     /** Returns the event that removes all content of an initial event, whose type has dots. It is the same at every replica. */
+    public Message.Push withdrawal(CrdtType<?, ?, ?> type, Message.Push content) {
+        return removal(type, content, InitialIds.withdrawalOf(content.origin()));
+    }
+
+    /** Like {@link #withdrawal}, as the first event of any identity. */
     @SuppressWarnings("unchecked") // the delta of an object has the class that its type names
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> Message.Push withdrawal(
-            CrdtType<T, D, C> type, Message.Push content) {
-        ReplicaId identity = InitialIds.withdrawalOf(content.origin());
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> Message.Push removal(
+            CrdtType<T, D, C> type, Message.Push content, ReplicaId identity) {
         ReplicaContext context = context(identity, 0);
         T copy = type.create(context);
         copy.join(codec.decode(type.format(), content.row().content()));
