@@ -128,6 +128,14 @@ final class SequenceReissue {
         Anchor anchor = new Inserter(order).insert(index, order.nameOf(first.replica(), first.counter()), units);
         Dot parent = order.authors().dotOrStart(anchor.parent());
         inserted.add(new Span(first.replica(), first.counter(), Content.length(units), parent, anchor.isLeft(), units));
+        noteAnchor(parent);
+    }
+
+    /* An edit that is held back is issued after all waiting ones, so it may get an anchor that a later edit has inserted. */
+    private void noteAnchor(@Nullable Dot anchor) {
+        if (anchor != null && edit.purpose() == Reissuing.Purpose.HOLD_BACK) {
+            edit.needs(anchor);
+        }
     }
 
     /* The search goes both ways at once, so that a series of inserts at one end does not pass all earlier ones each time. */
@@ -181,7 +189,9 @@ final class SequenceReissue {
         for (; place != null; place = isAfter ? made.next(place) : made.previous(place)) {
             Place shown = shown(place);
             if (shown != null) {
-                return order.dot(shown);
+                Dot found = order.dot(shown);
+                noteAnchor(found);
+                return found;
             }
         }
         return null;

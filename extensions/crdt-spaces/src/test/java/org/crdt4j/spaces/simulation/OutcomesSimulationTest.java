@@ -192,6 +192,13 @@ final class OutcomesSimulationTest {
                 tell(820_000_844, Set.of(2, 3, 9, 20)::contains).map(Failure::cause));
     }
 
+    /** In these steps, an item is inserted beside a held-back one and refused, and the device then takes further steps. */
+    @Test
+    void aHeldBackItemOutlastsTheRefusalOfItsLaterNeighbour() {
+        Set<Integer> steps = Set.of(2, 4, 60, 61, 69, 70, 71, 72, 79);
+        assertEquals(Optional.empty(), tell(820_001_226, steps::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }

@@ -140,6 +140,37 @@ final class ValidEditsTest {
         assertEquals(List.of(Set.of("plan", "price")), setAside());
     }
 
+    /* The last two changes make the device go back to the earlier queue when the rule refuses the wine. */
+    @Test
+    void anItemThatIsHeldBackStaysWhenALaterNeighbourIsRefused() {
+        beginWith(space -> space.list("drinks").add("water"));
+        space().update(tx -> {
+            tx.register("cover").assign(LARGE);
+            tx.list("drinks").add("tea");
+        });
+        send();
+        ann.goOffline(SPACE);
+        withAPrice(tx -> tx.list("drinks").add("wine"));
+        takeAStepWithoutUpload();
+        space().list("photos").add(LARGE);
+        space().list("photos").remove(0);
+        send();
+        sendToALargerServer();
+
+        assertEquals(List.of("water", "tea"), office().list("drinks").elements());
+    }
+
+    /* The device connects and orders its queue, but the link breaks before the server sees a change. */
+    private void takeAStepWithoutUpload() {
+        ann.cable().mend();
+        ann.cable().cutAt(frame -> frame instanceof Frame.Sync sync && sync.upload().length > 0);
+        until(() -> {
+            ann.spaces().reconnect();
+            return ann.cable().isCut();
+        });
+        ann.goOffline(SPACE);
+    }
+
     @Test
     void aMarkThatEndsBeforeHeldBackTextWaitsAndDoesNotCoverIt() {
         beginWith(space -> space.richText("page").insert(0, "Title"));
@@ -274,13 +305,7 @@ final class ValidEditsTest {
             tx.text("note").delete();
             tx.richText("page").delete();
         });
-        ann.cable().mend();
-        ann.cable().cutAt(frame -> frame instanceof Frame.Sync sync && sync.upload().length > 0);
-        until(() -> {
-            ann.spaces().reconnect();
-            return ann.cable().isCut();
-        });
-        ann.goOffline(SPACE);
+        takeAStepWithoutUpload();
         assertEquals(List.of(Set.of("note", "page", "photos")), setAside());
         space().register("cover").assign(LARGE);
         send();

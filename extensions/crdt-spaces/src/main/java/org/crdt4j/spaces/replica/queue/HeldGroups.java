@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.spaces.replica.queue.Verdicts.Outcome;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which held-back entries get a new identity in a step, and which of them share one. An identity stays in the version of the space,
@@ -23,14 +25,16 @@ import org.crdt4j.spaces.replica.queue.Verdicts.Outcome;
 final class HeldGroups<R> {
 
     private final Verdicts<R> verdicts;
+    private final Function<Dot, @Nullable QueuedEntry<R>> entryWith;
     private final Set<ReplicaId> earlier;
     private final Set<ReplicaId> ended = new HashSet<>();
 
     /** The entries that keep their numbers, in their order. */
     final List<QueuedEntry<R>> staying = new ArrayList<>();
 
-    HeldGroups(Verdicts<R> verdicts) {
+    HeldGroups(Verdicts<R> verdicts, Function<Dot, @Nullable QueuedEntry<R>> entryWith) {
         this.verdicts = verdicts;
+        this.entryWith = entryWith;
         earlier = verdicts.earlier.keySet();
     }
 
@@ -85,7 +89,16 @@ final class HeldGroups<R> {
         return entry.is(Outcome.HELD_BACK)
                 && !entry.isIn(verdicts.joining)
                 && Collections.disjoint(entry.objects, unsettled)
-                && !entry.issue(Lane.trial()).hasLostContent();
+                && fitsItsPlace(entry);
+    }
+
+    /* A step adapts only the entries after one that it leaves out, so no entry may build on a later one. */
+    private boolean fitsItsPlace(QueuedEntry<R> entry) {
+        QueuedEntry.Attempt attempt = entry.issue(Lane.trial());
+        return !attempt.hasLostContent()
+                && attempt.needed().stream()
+                        .map(entryWith)
+                        .noneMatch(needed -> needed != null && needed.place > entry.place);
     }
 
     private List<List<QueuedEntry<R>>> connected(List<QueuedEntry<R>> entries) {

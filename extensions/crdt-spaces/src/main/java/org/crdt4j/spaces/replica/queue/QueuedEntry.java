@@ -26,6 +26,9 @@ final class QueuedEntry<R> {
 
     final List<Edit> edits = new ArrayList<>(1);
 
+    /** The number of the entries with content before it in the queue. */
+    int place;
+
     /** Null while it is waiting. */
     @Nullable
     Verdict<R> verdict;

@@ -81,7 +81,7 @@ public final class Reissuer<R> {
                 .map(message -> (Message.Push) log.decode(message))
                 .toList();
         replays = new Replays(atServer, live, log.types, defaults);
-        held = new HeldGroups<>(verdicts);
+        held = new HeldGroups<>(verdicts, this::entryWith);
     }
 
     /** Issues the entries of a queue. The result is empty if an entry is to be held back whose type cannot give it new numbers. */
@@ -170,6 +170,7 @@ public final class Reissuer<R> {
         } else if (verdicts.holdsNothing && entry.is(Outcome.HELD_BACK)) {
             entry.verdict = null;
         }
+        entry.place = byEvent.size();
         byEvent.put(new Dot(entry.push.origin(), entry.push.last()), entry);
         if (moves) {
             movedObjects.addAll(entry.objects);
