@@ -24,6 +24,9 @@ final class ModuleExportsTest {
     private static final Set<String> INNER = Set.of(
             "org.crdt4j.internal",
             "org.crdt4j.forms",
+            "org.crdt4j.hooks",
+            "org.crdt4j.reports",
+            "org.crdt4j.serial.instances",
             "org.crdt4j.codec.kryo",
             "org.crdt4j.platform",
             "org.crdt4j.threads");

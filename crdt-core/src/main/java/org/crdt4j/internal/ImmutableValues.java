@@ -163,7 +163,7 @@ public enum ImmutableValues {
             if (shape.isBean && (content instanceof Collection || content instanceof Map)) {
                 return false;
             }
-            boolean isImmutable = content != null && part.hasImmutableElements
+            boolean isImmutable = (content != null && part.hasImmutableElements)
                     ? isFixed(KINDS.get(content.getClass()), depth)
                     : include(content, depth);
             if (!isImmutable) {
