@@ -26,6 +26,9 @@ export const MOVED_SECTIONS = {
     'from-100': 'docs/reference/compatibility.html#from-earlier-releases',
     'from-older-releases': 'docs/reference/compatibility.html#from-earlier-releases',
   },
+  'docs/extensions/yjs/documents.html': {
+    'in-a-transaction': 'docs/guide/operations.html#in-a-transaction',
+  },
   'docs/extensions/upgrade.html': {
     'from-130': 'docs/extensions/upgrade.html#from-earlier-releases',
     'from-120': 'docs/extensions/upgrade.html#from-earlier-releases',
