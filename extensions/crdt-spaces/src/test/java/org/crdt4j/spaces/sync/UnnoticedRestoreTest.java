@@ -244,7 +244,9 @@ final class UnnoticedRestoreTest {
         Server restored = start();
         stored(restored.space("s"), () -> write(restored.space("s"), "new"));
 
-        Device again = devices.device(() -> "ann", new Cable(restored.endpoint()), ann.store());
+        Cable cable = new Cable(restored.endpoint());
+        cable.cut();
+        Device again = devices.device(() -> "ann", cable, ann.store());
         assertTrue(again.space("s").set("days").contains("a1"));
         ReplicaObjects read = workAfterReturning(again, restored).get(0).read();
 
