@@ -25,6 +25,8 @@ public final class LostChangesException extends RuntimeException {
          *   <li>A server was storing the upload of a device when the database failed over, and another server may have refused that upload
          *       meanwhile. The other changes of the space may build on the upload, so they are dropped with it. That includes the confirmed
          *       changes which the new primary lacks.
+         *   <li>The database was restored without {@code delete from crdt_identity}, and a server noticed that before this process had stored
+         *       its first changes of the space.
          *   <li>A restore has lost a deletion of the space.
          *   <li>After a restore, a client has to return to the server's state. That client sets its own changes aside.
          * </ul>

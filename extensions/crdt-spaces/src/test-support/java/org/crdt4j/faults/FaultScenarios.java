@@ -35,6 +35,7 @@ import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.Seats;
 import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.lease.MissedRestore;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -120,6 +121,33 @@ public abstract class FaultScenarios {
         assertEquals(Set.of("milk", "rice", "salt"), cart(processes.start().space("ann")));
         assertEquals(1, paused.losses().size());
         assertEquals(1, paused.spaces().stats().fences());
+    }
+
+    @Test
+    public void poolThatEndsAfterAMissedRestore_dropsOnlyTheFirstChangesOfASpace() throws FencedException {
+        Running paused = deaf();
+        Space ann = paused.space("ann");
+        Space bob = paused.space("bob");
+        addStored(ann, "milk");
+        assertEquals(Set.of(), cart(bob));
+        Line.Held commit = paused.line().holdBefore("append");
+        CompletableFuture<Void> tea = ann.confirm(() -> add(ann, "tea"));
+        commit.awaitArrival();
+        CompletableFuture<Void> jam = bob.confirm(() -> add(bob, "jam")); // a device may have an event with its number
+        Store.Lease other = processes.store.lease(LONG);
+        MissedRestore.mark(processes.store, other);
+        assertTrue(other.endPool());
+
+        commit.resume();
+
+        done(tea);
+        assertEquals(Reason.FENCED, reasonOf(jam));
+        until(() -> !paused.losses().isEmpty());
+        assertEquals(Set.of("jam"), paused.losses().get(0).copy().set("cart").snapshot());
+        addStored(bob, "rice");
+        Running next = processes.start();
+        assertEquals(Set.of("milk", "tea"), cart(next.space("ann")));
+        assertEquals(Set.of("rice"), cart(next.space("bob")));
     }
 
     @Test

@@ -69,7 +69,16 @@ public final class Continuations {
 
     /** Takes over the marks that the store lacks for the unconfirmed events of an earlier copy, which has some version. */
     void carry(Continuations before, VersionVector version) {
-        carried = before.unstored(true).filter(each -> hasEvents(each, version)).toList();
+        carried = before.unstoredWithEvents(version).toList();
+    }
+
+    /** Whether a version of this copy has events whose mark is not known to be stored. */
+    boolean hasUnmarkedEvents(VersionVector version) {
+        return unstoredWithEvents(version).findAny().isPresent();
+    }
+
+    private Stream<Continuation> unstoredWithEvents(VersionVector version) {
+        return unstored(true).filter(each -> hasEvents(each, version));
     }
 
     private static boolean hasEvents(Continuation continuation, VersionVector version) {
@@ -110,7 +119,7 @@ public final class Continuations {
      * never stored.
      */
     public boolean isAboutToReuse(VersionVector signed, long stamp, VersionVector version) {
-        return unstored(true).anyMatch(each -> hasEvents(each, version) && each.reuses(signed, stamp));
+        return unstoredWithEvents(version).anyMatch(each -> each.reuses(signed, stamp));
     }
 
     /**

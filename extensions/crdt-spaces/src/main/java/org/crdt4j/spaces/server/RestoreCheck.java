@@ -7,6 +7,7 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.lease.HeldLease;
+import org.crdt4j.spaces.lease.MissedRestore;
 import org.crdt4j.spaces.loaded.Continuations;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.log.LogRead;
@@ -21,7 +22,7 @@ import org.crdt4j.spaces.sync.SyncReason.Kind;
  * kept their identities, and give the numbers of lost events to new ones. So the pool of identities is ended, as the store would have done.
  *
  * <p>If no such number was used in the space yet, the client brings the lost events back as usual. Otherwise the two copies cannot be merged,
- * and the client has to return to that of the server.
+ * and the client has to return to that of the server. A process that has used such a number but not stored it yet drops its changes.
  *
  * <p>Only a signed version counts. The client has it only if all its events were stored, since an answer waits for that commit, and a request
  * that fails {@linkplain Watch#forgetSigned forgets} what was signed for it.
@@ -110,6 +111,11 @@ record RestoreCheck(Hub hub, Watch watch, LoadedSpace loaded) {
 
     /* Returns false if the store cannot do that. */
     private boolean endPool() {
+        try {
+            MissedRestore.mark(hub.spaces.store(), loaded.lease().lease);
+        } catch (FencedException ended) {
+            throw afterNewLease();
+        }
         if (!loaded.lease().lease.endPool()) {
             hub.warn("a device has changes that the database has lost, so it was restored: stop all processes, and"
                     + " empty the pool of identities of your store");
