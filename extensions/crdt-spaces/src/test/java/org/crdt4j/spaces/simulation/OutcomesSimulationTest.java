@@ -199,6 +199,14 @@ final class OutcomesSimulationTest {
         assertEquals(Optional.empty(), tell(820_001_226, steps::contains).map(Failure::cause));
     }
 
+    /** In these steps, a user adds an item that is too large, edits it, and removes it in a change that is held back. */
+    @Test
+    void anEditOfAHeldBackItemIsNotConfirmedWithoutThatItem() {
+        assertEquals(
+                Optional.empty(),
+                tell(830_000_368, Set.of(12, 14, 16, 21)::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }

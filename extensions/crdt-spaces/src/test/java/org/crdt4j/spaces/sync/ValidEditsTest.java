@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.faults.Cable;
@@ -234,6 +235,31 @@ final class ValidEditsTest {
                 Optional.of("first"),
                 office().document("plan").read(it -> it.at("tasks", "a", "note").value()));
         assertEquals(List.of(Set.of("plan", "price", "tags")), setAside());
+    }
+
+    /* The removal is held back for the photo of its transaction, and may still be refused. */
+    @Test
+    void editsOfAHeldBackItemAreNotConfirmedWhileItsRemovalWaits() {
+        space().document("plan")
+                .update(it -> it.at("tasks").records(Task.class, "id").add(new Task("a", LARGE)));
+        List<CompletableFuture<Void>> edits = Stream.of("first", "second")
+                .map(note -> space().sync()
+                        .confirm(() -> space().document("plan")
+                                .update(it -> it.at("tasks", "a", "note").assign(note))))
+                .toList();
+        space().update(tx -> {
+            tx.list("photos").add(LARGE);
+            tx.document("plan")
+                    .update(it -> it.at("tasks").records(Task.class, "id").remove("a"));
+        });
+        send();
+
+        edits.forEach(edit -> assertTrue(failureOf(edit).mayStillBeSent()));
+        assertEquals(List.of("rounds"), office().names("", "", 10));
+        sendToALargerServer();
+        assertEquals(List.of(LARGE), office().list("photos").elements());
+        assertEquals(space().plainValue("plan"), office().plainValue("plan"));
+        assertEquals(List.of(), setAside());
     }
 
     /* The removal is held back, and each later change goes ahead of it and is refused. */

@@ -4,6 +4,8 @@ package org.crdt4j.spaces.replica.queue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -25,6 +27,9 @@ final class QueuedEntry<R> {
     final List<ObjectReplay> objects = new ArrayList<>(1);
 
     final List<Edit> edits = new ArrayList<>(1);
+
+    /** The entries that are left out, and without which it has no meaning. */
+    final List<QueuedEntry<R>> needs = new ArrayList<>(0);
 
     /** The number of the entries with content before it in the queue. */
     int place;
@@ -71,6 +76,14 @@ final class QueuedEntry<R> {
                 .mapToObj(edits::get)
                 .flatMap(edit -> edit.removers().stream())
                 .toList();
+    }
+
+    /** Returns the objects in which an attempt to hold this entry back has lost content. */
+    Set<ObjectReplay> reducedObjects(Attempt attempt) {
+        return IntStream.range(0, edits.size())
+                .filter(index -> attempt.edits.get(index).hasLostContent())
+                .mapToObj(objects::get)
+                .collect(Collectors.toSet());
     }
 
     /** All edits of an entry on the present state. */

@@ -88,7 +88,8 @@ public final class Reissuer<R> {
     public Optional<Reissued<R>> issue(List<Message.AnyPush> queue) {
         queue.forEach(push -> take(new QueuedEntry<>(push)));
         additions.addAll(moved == null ? List.of() : moved.pushes);
-        leftOut.forEach(this::keepWholeIfPossible);
+        Map<QueuedEntry<R>, Set<ObjectReplay>> reduced = new HashMap<>();
+        leftOut.forEach(entry -> keepWholeIfPossible(entry, reduced));
         Map<Lane, List<QueuedEntry<R>>> stillHeld = new LinkedHashMap<>();
         List<List<QueuedEntry<R>>> groups = held.regroup(leftOut, movedObjects);
         held.staying.forEach(
@@ -221,6 +222,7 @@ public final class Reissuer<R> {
         } else if (verdict.outcome == Outcome.HELD_BACK) {
             held.noteNeed(entry, next);
         }
+        entry.needs.add(next);
         entry.verdict = stronger(entry.verdict, verdict);
     }
 
@@ -233,17 +235,33 @@ public final class Reissuer<R> {
      * An entry has to lose content if the remover goes ahead of it, or if that content may be what holds it back. An earlier step has decided
      * that for the removers in its own piece of work, and the application may be about to discard that piece.
      */
-    private void keepWholeIfPossible(QueuedEntry<R> entry) {
+    private void keepWholeIfPossible(QueuedEntry<R> entry, Map<QueuedEntry<R>, Set<ObjectReplay>> reduced) {
         if (entry.is(Outcome.HELD_BACK) && !entry.isIn(verdicts.obstacles)) {
-            List<Dot> removers = entry.removers(entry.issue(Lane.trial()));
+            Attempt attempt = entry.issue(Lane.trial());
+            List<Dot> removers = entry.removers(attempt);
             boolean areHeld = removers.stream()
                     .allMatch(event -> Objects.requireNonNull(entryWith(event)).is(Outcome.HELD_BACK));
             boolean areInItsPiece =
                     removers.stream().allMatch(event -> event.replica().equals(entry.push.origin()));
-            if (!removers.isEmpty() && areHeld && (areInItsPiece || !entry.isIn(verdicts.suspects))) {
+            if (!removers.isEmpty()
+                    && areHeld
+                    && (areInItsPiece || !entry.isIn(verdicts.suspects))
+                    && !needsLostContent(entry, attempt, reduced)) {
                 entry.edits.forEach(ObjectReplay.Edit::keepWhole);
             }
         }
+    }
+
+    /*
+     * An edit of an item has to leave together with the addition of that item. Otherwise it would no longer need a held-back entry, and would be
+     * sent without any effect. The map keeps the results for the earlier entries, which may be large.
+     */
+    private boolean needsLostContent(
+            QueuedEntry<R> entry, Attempt attempt, Map<QueuedEntry<R>, Set<ObjectReplay>> reduced) {
+        Set<ObjectReplay> objects = entry.reducedObjects(attempt);
+        return entry.needs.stream()
+                .map(needed -> reduced.computeIfAbsent(needed, it -> it.reducedObjects(it.issue(Lane.trial()))))
+                .anyMatch(ofNeeded -> !Collections.disjoint(ofNeeded, objects));
     }
 
     /* A group that has lost content may have lost its cause too. So it waits, and is held back again if it has to be. */
