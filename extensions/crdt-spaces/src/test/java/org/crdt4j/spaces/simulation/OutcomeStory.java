@@ -390,9 +390,11 @@ final class OutcomeStory implements AutoCloseable {
         world.servers.forEach(World.Server::start);
     }
 
+    /* The device goes on while a call waits for it, and may replace a piece. So the user gets the list again, as SetAsideWork demands. */
     private void discardHeldWork(World.Device device) {
-        for (SetAsideWork work : device.run.space(SPACE).sync().setAside()) {
-            if (Ledger.isObstacle(work.reason())) {
+        SpaceSync sync = device.run.space(SPACE).sync();
+        for (SetAsideWork work : sync.setAside()) {
+            if (Ledger.isObstacle(work.reason()) && sync.setAside().contains(work)) {
                 List<Integer> numbers = read(work.read());
                 note(device.name + " discards " + numbers);
                 ledger.of(device.name).forEach(change -> change.mayBeDiscarded |= change.mayBeHeld);

@@ -199,6 +199,12 @@ final class OutcomesSimulationTest {
         assertEquals(Optional.empty(), tell(820_001_226, steps::contains).map(Failure::cause));
     }
 
+    /** In this story, a change of the user replaces two held-back pieces while the user discards the first one. */
+    @Test
+    void workThatIsReplacedWhileItIsDiscardedIsNotLost() {
+        assertEquals(Optional.empty(), tell(830_000_065, step -> true).map(Failure::cause));
+    }
+
     /** In these steps, a user adds an item that is too large, edits it, and removes it in a change that is held back. */
     @Test
     void anEditOfAHeldBackItemIsNotConfirmedWithoutThatItem() {
