@@ -40,6 +40,7 @@ final class DeviceLog {
     private final List<byte[]> messages = new ArrayList<>();
     private final List<byte[]> replacements = new ArrayList<>();
     private final List<byte[]> returned = new ArrayList<>();
+    private final CausalContext returnedInSnapshot;
 
     /* the replacements that the store gets together with those of the next step */
     private final List<byte[]> unstored = new ArrayList<>();
@@ -51,6 +52,7 @@ final class DeviceLog {
         Unconfirmed.Batch open = loaded.unconfirmed().batch(); // first, since it may be stored meanwhile
         Store.Log log = store.read(loaded.name(), 0);
         Store.Snapshot state = log.snapshot();
+        returnedInSnapshot = state == null ? CausalContext.empty() : ReturnedEntries.read(store, loaded.name());
         messages.addAll(state == null ? List.of() : Entries.unpack(state.data()));
         log.entries().forEach(entry -> add(entry.author(), Entries.unpack(entry.data())));
         if (open != null) {
@@ -93,7 +95,7 @@ final class DeviceLog {
 
     /** Issues the queue again, and changes nothing; see {@link UnsentQueue#reissue}. */
     <R> Optional<Reissued<R>> reissue(VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
-        verdicts.haveReturned(queue.eventsOf(returned));
+        verdicts.haveReturned(eventsOfReturned());
         return queue.reissue(log(), confirmed, verdicts, identities);
     }
 
@@ -113,9 +115,13 @@ final class DeviceLog {
         }
     }
 
+    private CausalContext eventsOfReturned() {
+        return returnedInSnapshot.join(queue.eventsOf(returned));
+    }
+
     /* Returned work stays older than the entries before it when a step gives it a new identity. */
     private CausalContext newEventsOfReturned(Reissued<?> step) {
-        CausalContext before = queue.eventsOf(returned);
+        CausalContext before = eventsOfReturned();
         MutableCausalContext after = new MutableCausalContext();
         step.moved().stream().filter(move -> before.covers(move.from())).forEach(move -> after.addAll(move.to()));
         return after.snapshot();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.snapshot.Copies;
@@ -29,13 +30,18 @@ final class DeviceSnapshots implements SnapshotSource {
 
     @Override
     public @Nullable Plan plan(String space, LogRead whole) {
-        UnsentPushes unsent =
-                UnsentPushes.of(client.spaces.settings(), space, whole, confirmed(space, whole.head.generation()));
+        int generation = whole.head.generation();
+        VersionVector confirmed = confirmed(space, generation);
+        UnsentPushes unsent = UnsentPushes.of(client.spaces.settings(), space, whole, confirmed);
         if (unsent != null && unsent.areMostOfTheLog() && hasUnsent(space)) {
             return null;
         }
         /* Events that were withdrawn since the read may count as confirmed by now, but the read has their refused content. */
         if (new LogRead(client.spaces.deviceStore(), space, whole.head.position()).hasReplacements()) {
+            return null;
+        }
+        CausalContext returned = unsent == null ? CausalContext.empty() : unsent.returned;
+        if (!ReturnedEntries.update(client.spaces.deviceStore(), space, generation, returned, confirmed)) {
             return null;
         }
         if (unsent != null) {

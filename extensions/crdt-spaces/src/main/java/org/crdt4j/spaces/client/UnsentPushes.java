@@ -4,6 +4,7 @@ package org.crdt4j.spaces.client;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.cache.Replay;
@@ -21,12 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnsentPushes {
 
+    /** The events of the work that has returned after a revocation since the last snapshot. */
+    final CausalContext returned;
+
     private final Copies copies;
     private final String space;
     private final LogRead whole;
     private final UnsentQueue.Parts parts;
 
-    private UnsentPushes(Copies copies, String space, LogRead whole, UnsentQueue.Parts parts) {
+    private UnsentPushes(Copies copies, String space, LogRead whole, UnsentQueue.Parts parts, CausalContext returned) {
+        this.returned = returned;
         this.copies = copies;
         this.space = space;
         this.whole = whole;
@@ -36,11 +41,11 @@ final class UnsentPushes {
     /** Returns those of a whole log; null if there are none, or if they are known only as a state or are not worth their size. */
     static @Nullable UnsentPushes of(Settings settings, String space, LogRead whole, VersionVector confirmed) {
         UnsentQueue.Parts parts;
+        CausalContext returned;
         try (Replica reader = settings.replica(space).open()) {
-            parts = ReplicaHost.of(reader)
-                    .unsent()
-                    .divide(whole.messages(reader), confirmed)
-                    .orElse(null);
+            UnsentQueue queue = ReplicaHost.of(reader).unsent();
+            parts = queue.divide(whole.messages(reader), confirmed).orElse(null);
+            returned = queue.eventsOf(whole.messagesOf(DeviceLog.RETURNED));
         }
         if (parts == null || parts.unsent().isEmpty()) {
             return null;
@@ -48,7 +53,7 @@ final class UnsentPushes {
         Copies copies = new Copies(settings);
         long bytes = Replay.size(parts.unsent());
         return bytes <= DeviceLog.UNSENT_BYTES || Unconfirmed.isWorthKeeping(bytes, copies.stateOf(space, whole))
-                ? new UnsentPushes(copies, space, whole, parts)
+                ? new UnsentPushes(copies, space, whole, parts, returned)
                 : null;
     }
 

@@ -27,7 +27,7 @@ public final class LogRead {
     /** The author of an entry in the log of a device whose messages take the place of earlier ones with the same event numbers. */
     public static final String REPLACEMENTS = "$withdrawn";
 
-    private record Part(long after, List<byte[]> messages) {}
+    private record Part(long after, @Nullable String author, List<byte[]> messages) {}
 
     public final Store.Head head;
     public final boolean hasSnapshot;
@@ -57,11 +57,11 @@ public final class LogRead {
         hasSnapshot = snapshot != null;
         long position = after;
         if (snapshot != null) {
-            snapshotBytes = add(space, position, snapshot.data());
+            snapshotBytes = add(space, position, null, snapshot.data());
             position = snapshot.position();
         }
         for (Store.Entry entry : log.entries()) {
-            changeBytes += add(space, position, entry.data());
+            changeBytes += add(space, position, entry.author(), entry.data());
             if (entry.author().equals(REPLACEMENTS)) {
                 replacements.addAll(parts.get(parts.size() - 1).messages);
             }
@@ -76,10 +76,10 @@ public final class LogRead {
                 new Store.Log(head, new Store.Snapshot(head.position(), Entries.pack(state)), List.of()), space, 0);
     }
 
-    private long add(String space, long after, byte[] data) {
+    private long add(String space, long after, @Nullable String author, byte[] data) {
         try {
             List<byte[]> messages = Entries.unpack(data);
-            parts.add(new Part(after, messages));
+            parts.add(new Part(after, author, messages));
             return Replay.size(messages);
         } catch (CorruptDataException damaged) {
             throw new CorruptDataException(
@@ -128,6 +128,14 @@ public final class LogRead {
         return ReplicaHost.of(replica).unsent().replacing(replacements).apply(all);
     }
 
+    /** Returns the messages in the entries of one author, as they were written. A snapshot has no author. */
+    public List<byte[]> messagesOf(String author) {
+        return parts.stream()
+                .filter(part -> author.equals(part.author))
+                .flatMap(part -> part.messages.stream())
+                .toList();
+    }
+
     /** Lets go of the messages, which must not be used afterwards. */
     public void release() {
         parts.clear();
@@ -138,7 +146,7 @@ public final class LogRead {
         List<Part> left = new ArrayList<>(0);
         UnaryOperator<List<byte[]>> replacing = ReplicaHost.of(replica).unsent().replacing(replacements);
         for (Part written : parts) {
-            Part part = new Part(written.after, replacing.apply(written.messages));
+            Part part = new Part(written.after, written.author, replacing.apply(written.messages));
             if (Replay.apply(replica, part.messages) != null) {
                 left.add(part);
             }

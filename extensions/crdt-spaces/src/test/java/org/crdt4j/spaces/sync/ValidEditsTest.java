@@ -30,6 +30,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -547,10 +548,7 @@ final class ValidEditsTest {
             tx.multiValueRegister("drink").assign("water");
             tx.multiValueRegister("food").assign("bread");
         });
-        devices.access.put("ann " + SPACE, Access.NONE);
-        server.endpoint().accessChanged(SPACE);
-        ann.goOnline();
-        until(() -> !setAside().isEmpty() && space().list("photos").isEmpty());
+        loseAccess();
         space().multiValueRegister("drink").assign("tea");
         space().multiValueRegister("food").assign("cake");
         withAPrice(tx -> {
@@ -568,6 +566,53 @@ final class ValidEditsTest {
         assertEquals(
                 Set.of("bread", "cake"),
                 Set.copyOf(office().multiValueRegister("food").values()));
+    }
+
+    /* The wine is held back too, so the rule sees it only after the snapshot. */
+    @Test
+    void revokedWorkRemovesNoLaterWriteAfterASnapshot() {
+        beginWith(space -> space.flag("started").enable());
+        space().update(tx -> {
+            tx.list("photos").add(LARGE);
+            tx.multiValueRegister("drink").assign("water");
+        });
+        loseAccess();
+        space().multiValueRegister("drink").assign("tea");
+        withAPrice(tx -> {
+            tx.register("cover").assign(LARGE);
+            tx.multiValueRegister("drink").assign("wine");
+        });
+        restart();
+        devices.access.put("ann " + SPACE, Access.WRITE);
+        send();
+        sendEnoughForASnapshot();
+        sendToALargerServer();
+
+        assertEquals(
+                Set.of("water", "tea"),
+                Set.copyOf(office().multiValueRegister("drink").values()));
+    }
+
+    private void loseAccess() {
+        devices.access.put("ann " + SPACE, Access.NONE);
+        server.endpoint().accessChanged(SPACE);
+        ann.goOnline();
+        until(() -> !setAside().isEmpty() && space().list("photos").isEmpty());
+    }
+
+    private void sendEnoughForASnapshot() {
+        long before = positionOfSnapshot();
+        ann.goOffline(SPACE);
+        for (int key = 0; key < 1_000; key++) {
+            space().map("readings").put(key, key);
+        }
+        send();
+        until(() -> positionOfSnapshot() > before);
+    }
+
+    private long positionOfSnapshot() {
+        Store.Snapshot snapshot = file.read(SPACE, 0).snapshot();
+        return snapshot == null ? 0 : snapshot.position();
     }
 
     @Test
