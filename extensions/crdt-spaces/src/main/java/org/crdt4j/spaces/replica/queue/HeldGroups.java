@@ -11,12 +11,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.spaces.replica.queue.Verdicts.Outcome;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which held-back entries get a new identity in a step, and which of them share one. An identity stays in the version of the space,
@@ -25,16 +24,16 @@ import org.jspecify.annotations.Nullable;
 final class HeldGroups<R> {
 
     private final Verdicts<R> verdicts;
-    private final Function<Dot, @Nullable QueuedEntry<R>> entryWith;
+    private final ToIntFunction<Dot> placeOf;
     private final Set<ReplicaId> earlier;
     private final Set<ReplicaId> ended = new HashSet<>();
 
     /** The entries that keep their numbers, in their order. */
     final List<QueuedEntry<R>> staying = new ArrayList<>();
 
-    HeldGroups(Verdicts<R> verdicts, Function<Dot, @Nullable QueuedEntry<R>> entryWith) {
+    HeldGroups(Verdicts<R> verdicts, ToIntFunction<Dot> placeOf) {
         this.verdicts = verdicts;
-        this.entryWith = entryWith;
+        this.placeOf = placeOf;
         earlier = verdicts.earlier.keySet();
     }
 
@@ -96,9 +95,7 @@ final class HeldGroups<R> {
     private boolean fitsItsPlace(QueuedEntry<R> entry) {
         QueuedEntry.Attempt attempt = entry.issue(Lane.trial());
         return !attempt.hasLostContent()
-                && attempt.needed().stream()
-                        .map(entryWith)
-                        .noneMatch(needed -> needed != null && needed.place > entry.place);
+                && attempt.needed().stream().mapToInt(placeOf).noneMatch(place -> place > entry.place);
     }
 
     private List<List<QueuedEntry<R>>> connected(List<QueuedEntry<R>> entries) {

@@ -81,7 +81,7 @@ public final class Reissuer<R> {
                 .map(message -> (Message.Push) log.decode(message))
                 .toList();
         replays = new Replays(atServer, live, log.types, defaults);
-        held = new HeldGroups<>(verdicts, this::entryWith);
+        held = new HeldGroups<>(verdicts, this::placeOf);
     }
 
     /** Issues the entries of a queue. The result is empty if an entry is to be held back whose type cannot give it new numbers. */
@@ -224,6 +224,12 @@ public final class Reissuer<R> {
         }
         entry.needs.add(next);
         entry.verdict = stronger(entry.verdict, verdict);
+    }
+
+    /* An event that is not in the queue precedes all entries. */
+    private int placeOf(Dot event) {
+        QueuedEntry<R> entry = entryWith(event);
+        return entry == null ? -1 : entry.place;
     }
 
     private @Nullable QueuedEntry<R> entryWith(Dot event) {
