@@ -115,7 +115,8 @@ final class DeviceLog {
         }
     }
 
-    private CausalContext eventsOfReturned() {
+    /** Returns the events of the work that has returned after a revocation, under all identities that it has had. */
+    CausalContext eventsOfReturned() {
         return returnedInSnapshot.join(queue.eventsOf(returned));
     }
 

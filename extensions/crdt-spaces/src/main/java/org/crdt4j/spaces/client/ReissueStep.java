@@ -165,10 +165,12 @@ final class ReissueStep {
     /* Discarded work stays until the server has its empty events, or a lost step would bring its content back. */
     private void record(Reissued<SyncReason> result, List<Work> ended, VersionVector base, boolean receives) {
         List<SetAsideStore.Piece> pieces = new ArrayList<>();
+        CausalContext returned = log.eventsOfReturned();
         for (Piece<SyncReason> piece : result.setAside()) {
-            /* An older entry that is refused next must not hide the values of this piece. */
+            /* An older entry that is refused next must not hide the values of this piece. Returned work may be older than any other. */
             boolean canJoin = piece.reason().kind() == SyncReason.Kind.RULE
                     && !originals.bringsContentBack()
+                    && piece.entries().minus(returned).equals(piece.entries())
                     && ReplicaHost.of(backlog.loaded.replica()).unsent().canJoin(piece.pushes());
             pieces.add(new SetAsideStore.Piece(
                     piece.entries(), piece.reason(), readable(piece), Work.Place.ASIDE, null, canJoin));

@@ -213,6 +213,14 @@ final class OutcomesSimulationTest {
                 tell(830_000_368, Set.of(12, 14, 16, 21)::contains).map(Failure::cause));
     }
 
+    /** In these steps, a rule refuses a write, and later an older one of the same field that has returned after a revocation. */
+    @Test
+    void returnedWorkHidesNoNewerValueThatWasRefused() {
+        assertEquals(
+                Optional.empty(),
+                tell(830_001_322, Set.of(47, 49, 51, 54, 55, 57)::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }

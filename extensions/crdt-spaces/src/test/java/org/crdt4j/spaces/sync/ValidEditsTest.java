@@ -593,6 +593,24 @@ final class ValidEditsTest {
                 Set.copyOf(office().multiValueRegister("drink").values()));
     }
 
+    @Test
+    void revokedWorkThatIsRefusedLastHidesNoNewerRefusedValue() {
+        beginWith(space -> space.flag("started").enable());
+        withAPrice(tx -> tx.list("photos").add(LARGE));
+        loseAccess();
+        space().register("price").assign(2);
+        restart();
+        devices.access.put("ann " + SPACE, Access.WRITE);
+        send();
+        sendToALargerServer();
+
+        assertEquals(
+                List.of(Optional.of(2), Optional.of(1)),
+                space().sync().setAside().stream()
+                        .map(work -> work.read().register("price").value())
+                        .toList());
+    }
+
     private void loseAccess() {
         devices.access.put("ann " + SPACE, Access.NONE);
         server.endpoint().accessChanged(SPACE);
