@@ -221,6 +221,13 @@ final class OutcomesSimulationTest {
                 tell(830_001_322, Set.of(47, 49, 51, 54, 55, 57)::contains).map(Failure::cause));
     }
 
+    /** In these steps, a user writes a field, loses access, sets the date back and writes that field again at once. */
+    @Test
+    void aWriteWithAnEarlierDateWinsAgainstRevokedWork() {
+        Set<Integer> steps = Set.of(0, 1, 11, 22, 30, 32, 41, 43, 51, 52, 53, 61, 65, 69, 72);
+        assertEquals(Optional.empty(), tell(830_001_481, steps::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }

@@ -193,6 +193,8 @@ final class World implements AutoCloseable {
 
         private SpacesBuilder builder() {
             SpacesBuilder builder = application.spaces(Spaces.builder(name), false);
+            /* A device counts on with its ticker when its date is set back, so that has to follow the virtual time too. */
+            builder.replicas(replica -> replica.ticker(() -> agenda.millis() * 1_000_000));
             return isSignedIn ? builder : builder.replicas(replica -> replica.time(agenda));
         }
 
