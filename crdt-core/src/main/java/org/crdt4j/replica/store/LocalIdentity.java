@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.function.Function;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.hooks.RightsRule;
@@ -15,6 +17,7 @@ public final class LocalIdentity {
 
     private volatile ReplicaId id;
     private volatile RightsRule rightsRule = RightsRule.NONE;
+    private volatile Function<String, HybridTimestamp> absentOperations = object -> HybridTimestamp.ZERO;
     private ReplicaId stored;
     private long lastEvent;
     private long openings;
@@ -56,6 +59,15 @@ public final class LocalIdentity {
     /** Thread-safe. */
     public void setRightsRule(RightsRule rule) {
         rightsRule = rule;
+    }
+
+    HybridTimestamp latestAbsentOperation(String object) {
+        return absentOperations.apply(object);
+    }
+
+    /** Sets what returns, for the name of an object, the time that new operations on it have to follow. Thread-safe. */
+    public void setAbsentOperations(Function<String, HybridTimestamp> latest) {
+        absentOperations = latest;
     }
 
     /** Records that events were moved to a new identity. */

@@ -166,6 +166,18 @@ final class SetAsideStore {
         return of(space).stream().anyMatch(Work::awaitsAccess);
     }
 
+    /** Reads the work that awaits access, if the space has come to a generation by a revocation whose work is not shown yet. */
+    List<Work> justRevoked(String space, int generationOnDevice) {
+        if (generationOnDevice == 0
+                || awaitsAccess(space)
+                || revokedAt(space, generationOnDevice - 1).isEmpty()) {
+            return List.of();
+        }
+        return stored().stream()
+                .filter(work -> work.space().equals(space) && work.awaitsAccess())
+                .toList();
+    }
+
     /** Returns the work of a space that is {@linkplain Work#isHeldBack held back}, oldest first. */
     List<Work> heldBack(String space) {
         return of(space).stream().filter(Work::isHeldBack).toList();

@@ -228,6 +228,12 @@ final class OutcomesSimulationTest {
         assertEquals(Optional.empty(), tell(830_001_481, steps::contains).map(Failure::cause));
     }
 
+    /** In this story, a user makes an operation while the date is set forward, loses access, and writes that register again. */
+    @Test
+    void anOperationWinsAgainstRevokedWorkThatIsDatedInTheFuture() {
+        assertEquals(Optional.empty(), tell(830_001_509, step -> true).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }

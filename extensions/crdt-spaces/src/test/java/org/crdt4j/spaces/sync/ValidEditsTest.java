@@ -18,13 +18,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.op.OpLastWriterWinsMap;
+import org.crdt4j.op.OpLastWriterWinsRegister;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.ReplicatedOperations;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.protocol.Frame;
@@ -34,6 +38,8 @@ import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A refusal takes the refused change and what depends on it, and nothing else. */
 @Tag("slow")
@@ -531,13 +537,112 @@ final class ValidEditsTest {
         ann.goOnline();
         until(() -> !setAside().isEmpty() && space().map("prices").snapshot().isEmpty());
         space().map("prices").put("tea", 4);
+        regainAccess();
+
+        assertEquals(Map.of("tea", 4), office().map("prices").snapshot());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void revokedOperationsThatAreDatedInTheFutureLoseToLaterOnesOfTheirUser(boolean restarts) {
+        beginWith(space -> space.flag("started").enable());
+        ann.cable().skew = Duration.ofDays(400);
+        order("water");
+        space().operations("menu", OpLastWriterWinsMap.<String, Integer>type()).update(it -> it.put("tea", 3));
+        loseAccess();
+        if (restarts) {
+            restart();
+        }
+        order("tea");
+        space().update(tx -> tx.operations("menu", OpLastWriterWinsMap.<String, Integer>type())
+                .update(it -> it.put("tea", 4)));
+        regainAccess();
+
+        for (Space each : List.of(space(), office())) {
+            assertEquals(Optional.of("tea"), orderIn(each).read(OpLastWriterWinsRegister::value));
+            assertEquals(Optional.of(Map.of("tea", 4)), each.plainValue("menu"));
+        }
+    }
+
+    @Test
+    void anOperationFollowsRevokedWorkThatAnotherProgramHasJustSetAside() {
+        beginWith(space -> space.flag("started").enable());
+        Device widget = start();
+        ann.cable().skew = Duration.ofDays(400);
+        order("water");
+        loseAccess();
+        orderIn(widget.space(SPACE)).update(it -> it.assign("tea"));
+        widget.spaces().close();
+        regainAccess();
+
+        assertEquals(Optional.of("tea"), orderIn(office()).read(OpLastWriterWinsRegister::value));
+    }
+
+    @Test
+    void anOperationFollowsRevokedWorkThatTheServerHasStoredWithoutAnAnswer() {
+        beginWith(space -> space.flag("started").enable());
+        send();
+        ann.cable()
+                .cutAt(frame -> frame instanceof Frame.State
+                        && office().plainValue("order").isPresent());
+        ann.cable().skew = Duration.ofDays(400);
+        order("water");
+        until(() -> office().plainValue("order").isPresent());
+        ann.goOffline(SPACE);
+        loseAccess();
+        order("tea");
+        regainAccess();
+
+        assertEquals(Optional.of("tea"), orderIn(office()).read(OpLastWriterWinsRegister::value));
+        assertEquals(timeOfOrder(office()), timeOfOrder(space()));
+    }
+
+    @Test
+    void anOperationDoesNotFollowRevokedWorkThatWasDiscarded() {
+        beginWith(space -> space.flag("started").enable());
+        ann.cable().skew = Duration.ofDays(400);
+        order("water");
+        loseAccess();
+        space().sync().setAside().forEach(SetAsideWork::discard);
+        order("tea");
+        regainAccess();
+
+        assertTrue(timeOfOrder(office()).millis()
+                < System.currentTimeMillis() + Duration.ofDays(1).toMillis());
+    }
+
+    @Test
+    void anOperationDoesNotFollowRevokedWorkWhoseDateNoServerAccepts() {
+        beginWith(space -> space.flag("started").enable());
+        ann.cable().skew = Duration.ofDays(20 * 365);
+        order("water");
+        loseAccess();
+        order("tea");
+        space().sync().setAside().forEach(SetAsideWork::discard);
+        regainAccess();
+
+        assertEquals(Optional.of("tea"), orderIn(office()).read(OpLastWriterWinsRegister::value));
+    }
+
+    private static ReplicatedOperations<OpLastWriterWinsRegister<String>, OpLastWriterWinsRegister.Operation<String>, ?>
+            orderIn(Space space) {
+        return space.operations("order", OpLastWriterWinsRegister.<String>type());
+    }
+
+    private static HybridTimestamp timeOfOrder(Space space) {
+        return orderIn(space).read(OpLastWriterWinsRegister::time).orElseThrow();
+    }
+
+    private void order(String drink) {
+        orderIn(space()).update(it -> it.assign(drink));
+    }
+
+    private void regainAccess() {
         restart();
         devices.access.put("ann " + SPACE, Access.WRITE);
         send();
         until(() -> setAside().isEmpty());
         ann.synced(SPACE);
-
-        assertEquals(Map.of("tea", 4), office().map("prices").snapshot());
     }
 
     @Test
@@ -615,7 +720,7 @@ final class ValidEditsTest {
         devices.access.put("ann " + SPACE, Access.NONE);
         server.endpoint().accessChanged(SPACE);
         ann.goOnline();
-        until(() -> !setAside().isEmpty() && space().list("photos").isEmpty());
+        until(() -> !setAside().isEmpty() && space().plainValue("started").isEmpty());
     }
 
     private void sendEnoughForASnapshot() {

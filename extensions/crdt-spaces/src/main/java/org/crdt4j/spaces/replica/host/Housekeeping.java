@@ -3,8 +3,10 @@ package org.crdt4j.spaces.replica.host;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.hooks.RightsRule;
@@ -146,6 +148,11 @@ public final class Housekeeping {
     /** Sets which identities get the rights of bounded counters that this replica creates or transfers. */
     public void setRightsRule(RightsRule rule) {
         state.identity().setRightsRule(rule);
+    }
+
+    /** Sets what returns, for the name of an object, the time that new operations on it have to follow. It is called within updates. */
+    public void setAbsentOperations(Function<String, HybridTimestamp> latest) {
+        state.identity().setAbsentOperations(latest);
     }
 
     /** Sets whether the times to live apply only when the host calls {@code expire}, and not also before a digest. */

@@ -8,13 +8,18 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.FutureWrites;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.op.OperationLog;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.parts.ReplicaParts;
 import org.crdt4j.replica.store.ObjectEntry;
 
 /** Decides which times a server accepts in the upload of a device, although they are too far in the future. */
-final class FutureTimes {
+public final class FutureTimes {
 
     /* A server does not trust the clock of a device, which gives the present time to what the server lacks, see UnsentWrites. An object that
      * already has a future time accepts more, since a write has to follow those that it has seen. So do operations, which keep their times. */
@@ -48,6 +53,24 @@ final class FutureTimes {
             ObjectEntry<T, D, C> entry, HybridTimestamp notAfter) {
         return notAfter.millis() < HybridTimestamp.MAX_MILLIS - MAX_MILLIS
                 && (entry.operations().isPresent() || latest(entry, dot -> true).compareTo(notAfter) > 0);
+    }
+
+    /** Returns the latest time in a row with operations. It is zero for any other row, and for one that cannot be read or would be refused. */
+    public static HybridTimestamp latestOperation(Message.Row row, ReplicaParts parts) {
+        CrdtType<?, ?, ?> type = parts.knownTypes().get(row.type());
+        if (type == null || !(type.bottom() instanceof OperationLog<?, ?>)) {
+            return HybridTimestamp.ZERO;
+        }
+        long present = parts.state().settings().clock().latestAcceptable().millis();
+        HybridTimestamp notAfter = HybridTimestamp.of(Math.min(present + MAX_MILLIS, HybridTimestamp.MAX_MILLIS), 0);
+        try {
+            return parts.state()
+                    .codec()
+                    .decode(type.format(), row.content(), notAfter)
+                    .latestTimestamp();
+        } catch (IncompatibleTypeException | LimitExceededException notSentFromHere) {
+            return HybridTimestamp.ZERO;
+        }
     }
 
     /** Returns the latest time of some writes of a state-based object. */
