@@ -39,6 +39,7 @@ public final class Reissuing {
      * @param heldBack the events of the edits that are held back
      * @param unseen the events of other users that the states of the edit lack, because it was made on other initial content
      * @param known returns the present names of some dots, as far as the present state has or has had their content
+     * @param replacedBy returns the present dots that some writes had replaced in their places, as far as these writes are left out
      * @param memory lasts from the first attempt to issue this edit to the last
      * @param notes what the edits of the object leave for its later edits
      */
@@ -51,6 +52,7 @@ public final class Reissuing {
             DotCover heldBack,
             CausalContext unseen,
             UnaryOperator<CausalContext> known,
+            UnaryOperator<CausalContext> replacedBy,
             Map<Object, Object> memory,
             Map<Object, Object> notes) {}
 
@@ -63,6 +65,7 @@ public final class Reissuing {
     private final Map<Dot, Boolean> decided = new HashMap<>(0);
     private final List<Supplier<CausalContext>> taken = new ArrayList<>(0);
     private final List<Supplier<CausalContext>> cleared = new ArrayList<>(0);
+    private final Map<Dot, CausalContext> replaced = new HashMap<>(0);
     private long removals;
     private boolean hasLostContent;
     private boolean includesDefaults;
@@ -279,11 +282,16 @@ public final class Reissuing {
     public void supersede(DotStore<?> own, Versions<? extends DotStore<?>> at) {
         if (hasNew(own) || has(at.before(), source.context::covers)) {
             /* An edit that is held back must not replace the later writes that go ahead of it. */
-            remove(once(
+            CausalContext gone = once(
                     List.of(own, at.before()),
                     () -> CausalContext.of(at.present())
                             .minus(source.names.of(CausalContext.of(at.after())))
-                            .minus(hasDefaults(at.before()) ? CausalContext.empty() : source.unseen)));
+                            .minus(hasDefaults(at.before()) ? CausalContext.empty() : source.unseen)
+                            .minus(replacedByConcurrent(at.before())));
+            remove(gone);
+            if (!gone.isEmpty()) {
+                own.forEachDot((origin, counter) -> replaced.put(new Dot(origin, counter), gone));
+            }
             /* The first attempt did not have the held-back edits that keep all their content. */
             if (purpose == Purpose.HOLD_BACK) {
                 CausalContext.of(at.present())
@@ -291,6 +299,21 @@ public final class Reissuing {
                         .forEachInterval(this::removeIfHeldBack);
             }
         }
+    }
+
+    /* An edit can follow newer ones in the log. If it leaves the write of one alone, it does not take the place of that write. */
+    private CausalContext replacedByConcurrent(DotStore<?> before) {
+        CausalContext concurrent = leftAlone(before);
+        return concurrent.isEmpty()
+                ? concurrent
+                : source.replacedBy
+                        .apply(concurrent)
+                        .minus(source.replacedBy.apply(CausalContext.of(before).minus(concurrent)));
+    }
+
+    /** Returns, for each write of the edit, the present dots that it {@linkplain #supersede replaces} in its place. */
+    public Map<Dot, CausalContext> replaced() {
+        return replaced;
     }
 
     /* Returns the writes that the edit has seen and not replaced. If they are gone afterwards, a later edit has removed them. */

@@ -234,6 +234,13 @@ final class OutcomesSimulationTest {
         assertEquals(Optional.empty(), tell(830_001_509, step -> true).map(Failure::cause));
     }
 
+    /** In these steps, held-back writes of a field move behind two newer ones, of which a rule refuses the second. */
+    @Test
+    void heldBackWritesRemoveNoNewerValueAfterARefusal() {
+        Set<Integer> steps = Set.of(2, 3, 4, 5, 6, 7, 8, 9, 20, 21, 22, 23, 34, 35, 38, 39, 74);
+        assertEquals(Optional.empty(), tell(840_000_400, steps::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }

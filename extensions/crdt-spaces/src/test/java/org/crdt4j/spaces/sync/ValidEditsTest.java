@@ -27,6 +27,7 @@ import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.op.OpLastWriterWinsRegister;
+import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.ReplicatedOperations;
 import org.crdt4j.replica.Transaction;
@@ -299,6 +300,67 @@ final class ValidEditsTest {
 
         assertEquals(Set.of("rain"), office().set("tags").snapshot());
         assertEquals(Map.of(), office().map("notes").snapshot());
+    }
+
+    /* An operation waits for the held-back ones before it, and its transaction with it. */
+    private void heldBackWithAPhoto(Consumer<ReplicaObjects> change) {
+        space().update(tx -> {
+            tx.operations("uploads", OpPnCounter.type()).update(it -> it.increment(1));
+            change.accept(tx);
+        });
+    }
+
+    private void holdBackAWriteAndItsRemoval() {
+        heldBackWithAPhoto(tx -> tx.list("photos").add(LARGE));
+        heldBackWithAPhoto(tx -> tx.multiValueRegister("drink").assign("water"));
+        heldBackWithAPhoto(tx -> tx.multiValueRegister("drink").delete());
+    }
+
+    @Test
+    void aHeldBackRemovalTakesNoNewerValueInThePlaceOfARefusedWrite() {
+        beginWith(space -> space.multiValueRegister("drink").assign("milk"));
+        holdBackAWriteAndItsRemoval();
+        space().multiValueRegister("drink").assign("tea");
+        withAPrice(tx -> tx.multiValueRegister("drink").assign("wine"));
+        withAPrice(tx -> tx.multiValueRegister("drink").assign("beer"));
+        takeAStepWithoutUpload();
+        send();
+        sendToALargerServer();
+
+        assertEquals(
+                Set.of("tea"), Set.copyOf(office().multiValueRegister("drink").values()));
+    }
+
+    @Test
+    void aHeldBackRemovalTakesTheOlderValueInThePlaceOfARefusedWrite() {
+        beginWith(space -> space.multiValueRegister("drink").assign("milk"));
+        withAPrice(tx -> tx.multiValueRegister("drink").assign("wine"));
+        holdBackAWriteAndItsRemoval();
+        space().update(tx -> {
+            tx.multiValueRegister("drink").assign("beer");
+            tx.register("discount").assign(1);
+        });
+        takeAStepWithoutUpload();
+        refuseOneAfterTheOther("discount");
+        sendToALargerServer();
+
+        assertEquals(Set.of(), Set.copyOf(office().multiValueRegister("drink").values()));
+    }
+
+    /* The rule refuses the prices, and only when the device has set these aside it refuses another object. */
+    private void refuseOneAfterTheOther(String second) {
+        ann.cable().mend();
+        ann.cable()
+                .cutAt(frame -> frame instanceof Frame.Sync sync
+                        && sync.upload().length > 0
+                        && setAside().size() > 1);
+        until(() -> {
+            ann.spaces().reconnect();
+            return ann.cable().isCut();
+        });
+        ann.goOffline(SPACE);
+        forbidden = second;
+        send();
     }
 
     @Test
@@ -671,6 +733,28 @@ final class ValidEditsTest {
         assertEquals(
                 Set.of("bread", "cake"),
                 Set.copyOf(office().multiValueRegister("food").values()));
+    }
+
+    @Test
+    void workThatIsRevokedTwiceRemovesNoLaterWriteInThePlaceOfARefusedOne() {
+        beginWith(space -> space.flag("started").enable());
+        space().multiValueRegister("drink").assign("water");
+        loseAccess();
+        space().multiValueRegister("drink").assign("tea");
+        withAPrice(tx -> tx.multiValueRegister("drink").assign("wine"));
+        restart();
+        devices.access.put("ann " + SPACE, Access.WRITE);
+        takeAStepWithoutUpload();
+        assertEquals(List.of(), setAside());
+        loseAccess();
+        restart();
+        devices.access.put("ann " + SPACE, Access.WRITE);
+        send();
+        ann.synced(SPACE);
+
+        assertEquals(
+                Set.of("water", "tea"),
+                Set.copyOf(office().multiValueRegister("drink").values()));
     }
 
     /* The wine is held back too, so the rule sees it only after the snapshot. */
