@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.ReplicaId;
@@ -297,5 +299,41 @@ class TransactionTest {
                 "who has seen the event on b and c need not hear of c");
         events.add(new AtomicEvents.Event(origin, 4, List.of("d", "e")));
         assertEquals(Set.of("c"), events.unit("c", VersionVector.empty()).names(), "the oldest was forgotten");
+    }
+
+    @Test
+    void bridgedGroups_keepEachTransactionWhole_whicheverObjectsAreDropped() {
+        ReplicaId origin = ReplicaId.of(1);
+        for (int seed = 0; seed < 500; seed++) {
+            Random random = new Random(seed);
+            List<String> present = new ArrayList<>(List.of("a", "b", "c", "d", "e", "f", "g", "h"));
+            List<AtomicEvents.Event> made = new ArrayList<>();
+            AtomicEvents events = new AtomicEvents(100);
+            for (int last = 1; last <= 8; last++) {
+                Collections.shuffle(present, random);
+                made.add(new AtomicEvents.Event(origin, last, present.subList(0, 2 + random.nextInt(2))));
+                events.add(made.get(last - 1));
+            }
+            while (present.size() > 2) {
+                if (random.nextBoolean()) {
+                    events.thinning(VersionVector.of(origin, 8), present::contains, true)
+                            .advance(Integer.MAX_VALUE);
+                } else {
+                    var snapshot = AtomicEvents.spanning(AtomicEvents.bridged(events.all(), present::contains));
+                    events.clear();
+                    snapshot.forEach(events::add);
+                }
+                events.all().forEach(event -> assertTrue(present.containsAll(event.names())));
+                for (AtomicEvents.Event event : made) {
+                    List<String> names =
+                            event.names().stream().filter(present::contains).toList();
+                    VersionVector before =
+                            event.last() == 1 ? VersionVector.empty() : VersionVector.of(origin, event.last() - 1);
+                    names.forEach(
+                            name -> assertTrue(events.unit(name, before).names().containsAll(names), event::toString));
+                }
+                present.remove(random.nextInt(present.size()));
+            }
+        }
     }
 }

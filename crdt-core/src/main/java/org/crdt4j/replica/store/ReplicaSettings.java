@@ -50,7 +50,7 @@ public record ReplicaSettings(
     }
 
     /** Returns whether the replica belongs to a host, as that of a space or a shard does. */
-    boolean isHosted() {
+    public boolean isHosted() {
         return !isOwnerOfTwins;
     }
 

@@ -241,6 +241,14 @@ final class OutcomesSimulationTest {
         assertEquals(Optional.empty(), tell(840_000_400, steps::contains).map(Failure::cause));
     }
 
+    /** In these steps, an object expires before the sign-in, after it has been changed with each of two objects of a refused transaction. */
+    @Test
+    void aTransactionInAStateStaysWholeAfterAnotherObjectHasExpired() {
+        assertEquals(
+                Optional.empty(),
+                tell(840_000_836, Set.of(4, 5, 19, 22, 23)::contains).map(Failure::cause));
+    }
+
     private Optional<Failure> tell(long seed, IntPredicate isTaken) {
         return tell(new Draw(seed), isTaken);
     }
