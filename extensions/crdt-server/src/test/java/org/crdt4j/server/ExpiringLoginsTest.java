@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.Principal;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,6 +51,7 @@ final class ExpiringLoginsTest {
 
     /* The filter accepts these tokens whatever the time, so that a slow machine cannot fail the test. */
     private final Set<String> accepted = ConcurrentHashMap.newKeySet();
+    private final Set<String> acceptedOnce = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> handshakes = new ConcurrentHashMap<>();
     private RealClients js;
 
@@ -80,7 +82,7 @@ final class ExpiringLoginsTest {
         return (request, response, chain) -> {
             String token = String.valueOf(request.getParameter("access_token"));
             handshakes.merge(token, 1, Integer::sum);
-            if (!accepted.contains(token)) {
+            if (!accepted.contains(token) && !acceptedOnce.remove(token)) {
                 ((HttpServletResponse) response).setStatus(HttpServletResponse.SC_UNAUTHORIZED);
                 return;
             }
@@ -106,11 +108,19 @@ final class ExpiringLoginsTest {
         replica.close();
     }
 
-    private String issue(String id, int seconds) {
+    private static String token(String id, int seconds) {
         String claims = "{\"jti\":\"" + id + "\",\"exp\":" + (Instant.now().getEpochSecond() + seconds) + "}";
-        String token = "e30." + Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(UTF_8)) + ".";
-        accepted.add(token);
-        return token;
+        return "e30." + Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(UTF_8)) + ".";
+    }
+
+    /* Each page gets one socket with its first token, so it does not matter at which step of the test that token expires. */
+    private void openWithShortTokens(String pages) throws IOException {
+        js.run(pages + " = []");
+        for (String kind : List.of("2", "3", "4", "y-websocket")) {
+            String token = token(pages + kind, 2);
+            acceptedOnce.add(token);
+            js.run(pages + ".push(open('" + kind + "', '" + token + "')), true");
+        }
     }
 
     private static String functionsOfTheManual() throws IOException {
@@ -130,18 +140,19 @@ final class ExpiringLoginsTest {
         js.run("renew = (() => {" + functionsOfTheManual()
                 + "; return (page, token) => ('params' in page.provider ? renewWebsocket : renewHocuspocus)"
                 + "(page.provider, token) })()");
-        js.run("open = token => ['2', '3', '4', 'y-websocket'].map(kind => {"
+        js.run("open = (kind, token) => {"
                 + "const page = any(kind, kind === 'y-websocket' ? server : server + '?access_token=' + token, 'notes');"
-                + "renew(page, token); return page })");
-        String first = issue("first", 2);
-        js.run("staying = open('" + first + "'), leaving = open('" + first + "'), all = [...staying, ...leaving]");
-        js.run("await Promise.all(all.map(page => page.saved())), all.forEach(page => page.events.length = 0)");
+                + "renew(page, token); return page }");
+        js.run("hasExpired = page => page.events.includes('closed: the access has expired')");
+        openWithShortTokens("staying");
+        openWithShortTokens("leaving");
+        js.until("(all = [...staying, ...leaving]).every(page => page.provider.synced || hasExpired(page))");
 
-        accepted.remove(first);
-        String second = issue("second", 3_600);
+        String second = token("second", 3_600);
+        accepted.add(second);
         js.run("staying.forEach(page => renew(page, '" + second + "'))");
         js.run("typed = 0, typing = setInterval(() => staying.forEach(page => (page.type('x'), typed++)), 100)");
-        js.until("all.every(page => page.events.includes('closed: the access has expired'))");
+        js.until("all.every(hasExpired)");
         js.run("clearInterval(typing), seen = leaving.map(page => page.text().length + 1).join()");
         js.run("leaving.forEach(page => page.type('y')), staying.forEach(page => (page.type('x'), typed++))");
         js.until("staying.every(page => page.text() === 'x'.repeat(typed))");
