@@ -807,11 +807,12 @@ final class ValidEditsTest {
         until(() -> !setAside().isEmpty() && space().plainValue("started").isEmpty());
     }
 
+    /* The values alone outweigh any earlier snapshot. The number of rows in the log depends on the speed of the machine. */
     private void sendEnoughForASnapshot() {
         long before = positionOfSnapshot();
         ann.goOffline(SPACE);
-        for (int key = 0; key < 1_000; key++) {
-            space().map("readings").put(key, key);
+        for (int key = 0; key < 500; key++) {
+            space().map("readings").put(key, "x".repeat(1_000));
         }
         send();
         until(() -> positionOfSnapshot() > before);
