@@ -129,8 +129,12 @@ public final class SuiteResult {
     }
 
     private String source() {
-        return distinct(Run::machine) + "; JDK " + distinct(Run::jdk) + "; commit " + commits() + "; "
-                + distinct(Run::date);
+        return distinct(Run::machine) + "; JDK " + distinct(Run::jdk) + "; commit " + commits() + "; " + days();
+    }
+
+    private String days() {
+        List<String> days = runs.stream().map(Run::date).distinct().sorted().toList();
+        return days.size() == 1 ? days.get(0) : days.get(0) + " to " + days.get(days.size() - 1);
     }
 
     /* Names the parts that were measured at each commit, except for the commit that has the most. */

@@ -207,21 +207,26 @@ class DocsTest {
                         .render(result));
     }
 
+    @Test
+    void origin_namesTheFirstAndTheLastDay() {
+        SuiteResult result = SuiteResult.of(part("bulk", "bulk-put", "aaa", "2026-01-03"))
+                .updatedBy(part("sketch", "sketch-number", "aaa", "2026-01-05"))
+                .updatedBy(part("start", "start-add", "aaa", "2026-01-02"));
+
+        assertEquals(
+                "1 ns 1 ns 1 ns; a machine; JDK 17; commit aaa; 2026-01-02 to 2026-01-05",
+                new PerformancePage("{{BULK_PUT}} {{SKETCH_NUMBER}} {{START_ADD}}; {{origin}}").render(result));
+    }
+
     private static Run part(String name, String measure, String commit) {
+        return part(name, measure, commit, "2026-01-02");
+    }
+
+    private static Run part(String name, String measure, String commit, String day) {
         Results results = ReportTest.run("""
                 [{"measure": "%s", "size": 0, "contender": "OURS", "nanoseconds": 1}]
                 """.formatted(measure)).results();
-        return new Run(
-                Section.Kind.PAGE,
-                "full",
-                Run.METHOD,
-                name,
-                commit,
-                "2026-01-02",
-                "a machine",
-                "17",
-                List.of(),
-                results);
+        return new Run(Section.Kind.PAGE, "full", Run.METHOD, name, commit, day, "a machine", "17", List.of(), results);
     }
 
     @Test
