@@ -72,7 +72,9 @@ abstract class LiveNodes {
     void everyThreadIsGone() throws InterruptedException {
         nodes.forEach(GossipNode::close);
         assertFalse(threads.isEmpty());
-        for (Thread thread : threads) {
+        // A thread that was started during the close can start another one before it ends.
+        for (int index = 0; index < threads.size(); index++) {
+            Thread thread = threads.get(index);
             thread.join(TIMEOUT.toMillis());
             assertFalse(thread.isAlive(), () -> thread + " lives on");
         }
