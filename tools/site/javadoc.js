@@ -44,7 +44,7 @@ write(`${target}/overview.html`, `<html><body><p>The <a href="#all-packages-tabl
 of this page.</p>${overviews.join('')}</body></html>`);
 
 run(process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/javadoc` : 'javadoc', '-J-XX:+UseSerialGC', '-J-XX:TieredStopAtLevel=1',
-  '-quiet', '-notimestamp', '-encoding', 'UTF-8', '-Xdoclint:reference', '--release', '17', '-d', api,
+  '-quiet', '-notimestamp', '-encoding', 'UTF-8', '-Xdoclint:reference', '--release', '25', '-d', api,
   '-windowtitle', title, '-doctitle', title, '-overview', `${target}/overview.html`,
   '-header', '<a href="{@docRoot}/../docs/index.html">Manual</a>', '-sourcepath', `${target}/sources`,
   '-classpath', filesBelow(`${target}/jars`, '.jar').map(jar => `${target}/jars/${jar}`).join(path.delimiter), ...groups);

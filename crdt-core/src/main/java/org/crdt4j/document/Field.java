@@ -13,7 +13,7 @@ import java.util.Objects;
 public record Field(String name, Kind kind) implements Comparable<Field> {
 
     private static final Comparator<Field> ORDER =
-            Comparator.comparing(Field::name).thenComparing(field -> field.kind.number());
+            Comparator.comparing(Field::name).thenComparingInt(field -> field.kind.number());
 
     /**
      * Refuses null and an empty name.

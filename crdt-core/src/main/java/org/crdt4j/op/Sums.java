@@ -7,7 +7,6 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.crdt4j.causality.ReplicaId;
@@ -167,7 +166,7 @@ public final class Sums implements Delta<Sums>, Serializable {
 
     @Override
     public int hashCode() {
-        return Objects.hash(parts);
+        return parts.hashCode();
     }
 
     @Override

@@ -36,6 +36,7 @@ final class CheckedBytesTest {
             .build();
 
     /** Bytes of a set, and a way to read its elements. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Way(String name, byte[] bytes, BiFunction<Codec, byte[], Set<Object>> read) {
         @Override
         public String toString() {

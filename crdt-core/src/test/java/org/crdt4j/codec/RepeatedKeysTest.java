@@ -30,8 +30,10 @@ import org.junit.jupiter.api.Test;
 /** Keys that were stored twice merge when their class gets an {@code equals}. */
 class RepeatedKeysTest {
 
+    @SuppressWarnings("ArrayRecordComponent") // the test is about records with arrays
     record Before(byte[] data) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // the test is about records with arrays
     record After(byte[] data) {
         @Override
         public boolean equals(Object object) {

@@ -94,7 +94,7 @@ record Sample(String name, Object instance, Consumer<Object> check) {
         T peer = type.create(PlainTypes.context(2));
         samples.add(equal(type.name(), object.fork()));
         List<D> deltas = subject.change(object, random);
-        deltas.add(deltas.stream().reduce(type.bottom(), D::join));
+        deltas.add(deltas.stream().reduce(type.bottom(), (left, right) -> left.join(right)));
         subject.change(peer, random);
         deltas.addAll(List.of(object.merge(peer).deltaSince(peer.version()), object.state(), type.bottom()));
         deltas.forEach(delta -> samples.add(equal(type.name(), delta)));

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -74,9 +77,12 @@ final class UnappliedOperationsTest {
                 .filter(method -> method.getReturnType().getSimpleName().matches(".*Operation|Add|Assign"))
                 .toList();
         assertNotEquals(List.of(), mutators, "No method of " + objects + " is known to return an operation.");
-        Stream.of(objects.getMethods())
-                .filter(method -> method.isAnnotationPresent(org.crdt4j.annotation.CheckReturnValue.class))
-                .forEach(method -> assertTrue(mutators.contains(method), method::toString));
+        // Reflection does not see this annotation, which is only in the class file.
+        new ClassFileImporter()
+                .importClass(objects).getAllMethods().stream()
+                        .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+                        .filter(method -> method.isAnnotatedWith(CheckReturnValue.class))
+                        .forEach(method -> assertTrue(mutators.contains(method.reflect()), method::toString));
         return mutators;
     }
 

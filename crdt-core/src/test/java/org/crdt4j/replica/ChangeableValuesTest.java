@@ -56,6 +56,7 @@ class ChangeableValuesTest {
 
     record Basket(List<String> lines) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // the test is about records with arrays
     record Photo(String title, byte[] pixels) {}
 
     record Ranking(SortedSet<String> names) {}

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /** New keys that equal none of their copies are refused. Those that an earlier release has stored can be read, removed and repaired. */
 class KeysWithoutEqualCopiesTest {
 
+    @SuppressWarnings("ArrayRecordComponent") // the test is about records with arrays
     record Scan(String name, byte[] data) {}
 
     record Folder(String title, Set<Scan> scans) {}

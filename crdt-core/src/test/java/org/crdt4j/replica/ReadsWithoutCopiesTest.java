@@ -19,6 +19,7 @@ class ReadsWithoutCopiesTest {
 
     private static final AtomicInteger CREATED = new AtomicInteger();
 
+    @SuppressWarnings("ArrayRecordComponent") // the test is about records with arrays
     record Scan(byte[] data) {
         Scan {
             CREATED.incrementAndGet();

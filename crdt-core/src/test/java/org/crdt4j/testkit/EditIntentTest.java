@@ -205,9 +205,8 @@ class EditIntentTest {
                     int end = live.indexOf(ends.get(1));
                     assertEquals(
                             meant.get(word), now.substring(start, Math.max(start, end)), "from " + copy + " to " + now);
-                    for (int index = start; live instanceof RichText && index < end; index++) {
-                        assertEquals(
-                                Map.of("link", word), ((RichText) live).marksAt(index), "from " + copy + " to " + now);
+                    for (int index = start; live instanceof RichText rich && index < end; index++) {
+                        assertEquals(Map.of("link", word), rich.marksAt(index), "from " + copy + " to " + now);
                     }
                 }));
     }

@@ -138,7 +138,10 @@ final class StateCopies<T extends Crdt<D, C> & Mergeable<T>, D extends Delta<D>,
             case SAVED_SINCE -> receive(copy, CODEC.saveSince(from.object, copy.object.version()));
             case DELTAS -> newestFirst.forEach(delta -> receive(copy, CODEC.encode(type, delta)));
             case JOINED_DELTAS ->
-                receive(copy, CODEC.encode(type, newestFirst.stream().reduce(type.bottom(), D::join)));
+                receive(
+                        copy,
+                        CODEC.encode(
+                                type, newestFirst.stream().reduce(type.bottom(), (left, right) -> left.join(right))));
         }
     }
 

@@ -292,7 +292,7 @@ final class TwinWorkloads {
             List<Integer> steps = new ArrayList<>(card.steps());
             steps.add(random.nextInt(steps.size() + 1), random.nextInt());
             if (steps.size() > 8) {
-                steps.remove(random.nextInt(steps.size()));
+                steps.remove(/* index */ random.nextInt(steps.size()));
             }
             List<String> words = new ArrayList<>(List.of(card.body().split(" ", -1)));
             words.add(random.nextInt(words.size() + 1), word(random));

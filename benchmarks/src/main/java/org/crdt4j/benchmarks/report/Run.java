@@ -45,7 +45,7 @@ public record Run(
      */
     public static final int METHOD = 3;
 
-    private static final String USUAL_JDK = "17";
+    private static final String USUAL_JDK = "25";
 
     /** Returns the name of its result's files without extension: the suite, and the JDK if that is not the usual one. There is only one page. */
     public String name() {

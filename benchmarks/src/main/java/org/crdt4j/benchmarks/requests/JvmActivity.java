@@ -4,11 +4,11 @@ package org.crdt4j.benchmarks.requests;
 import com.google.gson.JsonArray;
 import com.sun.management.GarbageCollectionNotificationInfo;
 import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.ThreadMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.management.JMException;
 import javax.management.Notification;
 import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
@@ -80,13 +80,8 @@ public final class JvmActivity {
         return TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /* This attribute includes the threads that have ended. Later updates of JDK 17 have it, but their API has no method for it. */
+    /* This number includes the threads that have ended. */
     private static long allocatedBytes() {
-        try {
-            return (Long) ManagementFactory.getPlatformMBeanServer()
-                    .getAttribute(ManagementFactory.getThreadMXBean().getObjectName(), "TotalThreadAllocatedBytes");
-        } catch (JMException e) {
-            throw new IllegalStateException("this JDK does not count allocated bytes; use its newest update", e);
-        }
+        return ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes();
     }
 }

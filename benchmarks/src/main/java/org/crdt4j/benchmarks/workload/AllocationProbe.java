@@ -135,10 +135,10 @@ public final class AllocationProbe {
         long[] counts = new long[rounds];
         for (int round = 0; round < rounds; round++) {
             preparation.run();
-            long before = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
+            long before = THREADS.getThreadAllocatedBytes(Thread.currentThread().threadId());
             Object result = work.get();
             counts[round] =
-                    THREADS.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+                    THREADS.getThreadAllocatedBytes(Thread.currentThread().threadId()) - before;
             NOTHING.consume(result);
         }
         long[] later = Arrays.copyOfRange(counts, rounds / 2, rounds);

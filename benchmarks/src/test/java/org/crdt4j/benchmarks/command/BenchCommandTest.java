@@ -49,7 +49,7 @@ class BenchCommandTest {
                 0, run("--smoke", "--only", "W1", "--machine", "a box", "--out", folder.toString()), err::toString);
         List<String> files = files();
         assertEquals(3, files.size(), files::toString);
-        String otherJdk = Runtime.version().feature() == 17
+        String otherJdk = Runtime.version().feature() == 25
                 ? ""
                 : "-jdk" + Runtime.version().feature();
         assertEquals("workloads" + otherJdk + "-smoke.json", files.get(0));

@@ -10,7 +10,7 @@ class AllocationLimitsTest {
 
     private static Results contains(String contender, int bytes) {
         return ReportTest.run("""
-            [{"benchmark": "a.W14Service.contains", "vmName": "VM", "vmVersion": "17", "params": {"contender": "%s", "threads": "2"},
+            [{"benchmark": "a.W14Service.contains", "vmName": "VM", "vmVersion": "25", "params": {"contender": "%s", "threads": "2"},
               "primaryMetric": {"scoreUnit": "ops/s", "rawData": [[1e8, 2e8, 5e7]]}, "secondaryMetrics": {"gc.alloc.rate.norm": {"score": %d}}}]
             """.formatted(contender, bytes)).results();
     }

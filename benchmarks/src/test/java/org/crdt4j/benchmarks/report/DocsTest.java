@@ -115,7 +115,7 @@ class DocsTest {
                         + " {{CLUSTER_MEDIAN FLOOR 3 /s}}, {{CLUSTER_BYTES}}, {{CLUSTER_BYTES JGROUPS}}, {{CLUSTER_IDLE}}; {{origin}}");
         assertEquals(
                 "1 ms, **380 µs**, 15,000,000, 86 B, 1.2 kB, not measured;"
-                        + " 2 shared cores & more; JDK 17.0.15; commit abc1234; 2026-01-02",
+                        + " 2 shared cores & more; JDK 25.0.3; commit abc1234; 2026-01-02",
                 page.render(result));
     }
 
@@ -161,7 +161,7 @@ class DocsTest {
 
     private static SuiteResult timed(String forksOfOurs, String forksOfPekko) {
         String entry = """
-            {"benchmark": "a.W4SetJoin.join", "vmName": "VM", "vmVersion": "17", "params": {"contender": "%s", "size": "10"},
+            {"benchmark": "a.W4SetJoin.join", "vmName": "VM", "vmVersion": "25", "params": {"contender": "%s", "size": "10"},
              "primaryMetric": {"scoreUnit": "ns/op", "rawData": %s}}
             """;
         return SuiteResult.of(ReportTest.run(
@@ -188,7 +188,7 @@ class DocsTest {
                 .updatedBy(at(later, "2026-01-05T00:00Z", "full", "nodes"));
 
         assertEquals(
-                "86 B; 2 shared cores & more; JDK 17.0.15; commit abc1234; 2026-01-05",
+                "86 B; 2 shared cores & more; JDK 25.0.3; commit abc1234; 2026-01-05",
                 new PerformancePage("{{CLUSTER_BYTES}}; {{origin}}").render(result));
         assertEquals("not measured", new PerformancePage("{{origin}}").render(result));
     }
@@ -201,7 +201,7 @@ class DocsTest {
                 .updatedBy(part("records", "record-change", "ccc"));
 
         assertEquals(
-                "1 ns 1 ns 1 ns 1 ns; a machine; JDK 17;"
+                "1 ns 1 ns 1 ns 1 ns; a machine; JDK 25;"
                         + " commit bbb (exceptions by part: aaa for `bulk`; ccc for `records`); 2026-01-02",
                 new PerformancePage("{{BULK_PUT}} {{SKETCH_NUMBER}} {{START_ADD}} {{RECORD_CHANGE}}; {{origin}}")
                         .render(result));
@@ -214,7 +214,7 @@ class DocsTest {
                 .updatedBy(part("start", "start-add", "aaa", "2026-01-02"));
 
         assertEquals(
-                "1 ns 1 ns 1 ns; a machine; JDK 17; commit aaa; 2026-01-02 to 2026-01-05",
+                "1 ns 1 ns 1 ns; a machine; JDK 25; commit aaa; 2026-01-02 to 2026-01-05",
                 new PerformancePage("{{BULK_PUT}} {{SKETCH_NUMBER}} {{START_ADD}}; {{origin}}").render(result));
     }
 
@@ -226,7 +226,7 @@ class DocsTest {
         Results results = ReportTest.run("""
                 [{"measure": "%s", "size": 0, "contender": "OURS", "nanoseconds": 1}]
                 """.formatted(measure)).results();
-        return new Run(Section.Kind.PAGE, "full", Run.METHOD, name, commit, day, "a machine", "17", List.of(), results);
+        return new Run(Section.Kind.PAGE, "full", Run.METHOD, name, commit, day, "a machine", "25", List.of(), results);
     }
 
     @Test
@@ -258,7 +258,7 @@ class DocsTest {
             |---|--:|
             | map | 1.5×, 1× |
             | map of 1,000 | **0.75×**, 1× |
-            2 shared cores & more; JDK 17.0.15; commit abc1234; 2026-01-02
+            2 shared cores & more; JDK 25.0.3; commit abc1234; 2026-01-02
             """, page.render(result));
         assertEquals("not measured\n".repeat(4), page.render(SuiteResult.of(ReportTest.run(ReportTest.RAW))));
     }
@@ -277,16 +277,16 @@ class DocsTest {
         Run run = ReportTest.run(ReportTest.RAW);
         SuiteResult measured = SuiteResult.of(run);
         Archive archive = new Archive(List.of(SuiteResult.of(at(run, "2026-01-05T00:00Z", "smoke", "")), measured));
-        assertEquals(measured, archive.find(Section.Kind.WORKLOADS, "17").orElseThrow());
-        assertTrue(archive.find(Section.Kind.WORKLOADS, "25").isEmpty());
-        assertTrue(archive.find(Section.Kind.PAGE, "17").isEmpty());
+        assertEquals(measured, archive.find(Section.Kind.WORKLOADS, "25").orElseThrow());
+        assertTrue(archive.find(Section.Kind.WORKLOADS, "26").isEmpty());
+        assertTrue(archive.find(Section.Kind.PAGE, "25").isEmpty());
     }
 
     @Test
     void runOfSingleWorkloads_replacesTheirRows_andACompleteRunAll() throws IOException {
         Run whole = ReportTest.run(ReportTest.RAW);
         Run faster = ReportTest.run("""
-                [{"benchmark": "a.W4SetJoin.join", "vmName": "VM", "vmVersion": "17",
+                [{"benchmark": "a.W4SetJoin.join", "vmName": "VM", "vmVersion": "25",
                   "params": {"contender": "OURS", "size": "100000"}, "primaryMetric": {"scoreUnit": "ns/op", "rawData": [[777.0]]}}]
                 """);
         Path file = folder.resolve("workloads.json");

@@ -12,7 +12,7 @@ class RegressionTest {
 
     private static String row(String contender, String iterations) {
         return """
-            {"benchmark": "a.W5SetDelta.apply", "vmName": "VM", "vmVersion": "17",
+            {"benchmark": "a.W5SetDelta.apply", "vmName": "VM", "vmVersion": "25",
              "params": {"contender": "%s", "size": "1000"},
              "primaryMetric": {"scoreUnit": "ns/op", "rawData": [[%s]]}}
             """.formatted(contender, iterations);

@@ -23,22 +23,22 @@ class ReportTest {
 
     static final String RAW = """
             [
-              {"benchmark": "org.crdt4j.benchmarks.workload.W4SetJoin.join", "vmName": "VM", "vmVersion": "17",
+              {"benchmark": "org.crdt4j.benchmarks.workload.W4SetJoin.join", "vmName": "VM", "vmVersion": "25",
                "jvm": "/somewhere/java", "params": {"contender": "OURS", "size": "100000"}, "forks": 1, "warmupIterations": 2,
                "warmupTime": "1 s", "measurementIterations": 3, "measurementTime": "1 s",
                "primaryMetric": {"score": 99.0, "scoreUnit": "us/op", "rawData": [[24.0, 19.5], [20.0]]},
                "secondaryMetrics": {"gc.alloc.rate.norm": {"score": 1234.4}}},
-              {"benchmark": "org.crdt4j.benchmarks.workload.W4SetJoin.join", "vmName": "VM", "vmVersion": "17",
+              {"benchmark": "org.crdt4j.benchmarks.workload.W4SetJoin.join", "vmName": "VM", "vmVersion": "25",
                "params": {"contender": "FLOOR", "size": "100000"},
                "primaryMetric": {"score": 99.0, "scoreUnit": "ns/op", "rawData": [[9000.0, 11000.0]]}, "secondaryMetrics": {}},
-              {"benchmark": "org.crdt4j.benchmarks.workload.W4SetJoin.join", "vmName": "VM", "vmVersion": "17",
+              {"benchmark": "org.crdt4j.benchmarks.workload.W4SetJoin.join", "vmName": "VM", "vmVersion": "25",
                "params": {"contender": "PEKKO", "size": "100000"},
                "primaryMetric": {"score": 99.0, "scoreUnit": "ns/op", "rawData": [[300000.0]]}, "secondaryMetrics": {}},
-              {"benchmark": "org.crdt4j.benchmarks.workload.W4SetJoin.join", "vmName": "VM", "vmVersion": "17",
+              {"benchmark": "org.crdt4j.benchmarks.workload.W4SetJoin.join", "vmName": "VM", "vmVersion": "25",
                "params": {"contender": "ATOMIX", "size": "100000"},
                "primaryMetric": {"score": 99.0, "scoreUnit": "ns/op", "rawData": [[16000.0]]}, "secondaryMetrics": {}},
               {"benchmark": "org.crdt4j.benchmarks.workload.W1CounterIncrement.increment", "vmName": "VM",
-               "vmVersion": "17", "params": {"contender": "FLOOR"},
+               "vmVersion": "25", "params": {"contender": "FLOOR"},
                "primaryMetric": {"score": 99.0, "scoreUnit": "ns/op", "rawData": [[1.24, 1.25, 1.26]]},
                "secondaryMetrics": {"gc.alloc.rate.norm": {"score": 15.7}}},
               {"measure": "W4SetJoin.join", "size": 100000, "contender": "OURS", "allocated": 77},
@@ -55,7 +55,7 @@ class ReportTest {
                 "abc1234",
                 "2026-01-02T03:04Z",
                 "2 shared cores & more",
-                "17.0.15",
+                "25.0.3",
                 List.of(),
                 results(raw));
     }
@@ -117,13 +117,13 @@ class ReportTest {
                 "abc1234",
                 "2026-01-02T03:04Z",
                 "a box",
-                "17.0.15",
+                "25.0.3",
                 List.of(),
                 new Results(written));
         String page = RunPages.files(SuiteResult.of(run)).get("network.md");
         assertTrue(page.contains("| TLS 1.3 | 45,678 |  | 123 us |  |  |"), page);
         assertTrue(page.contains("| JGroups | 8 |  |  |  | 120 B |"), page);
-        assertTrue(page.contains("JDK 17.0.15; full run: at fixed rates"), page);
+        assertTrue(page.contains("JDK 25.0.3; full run: at fixed rates"), page);
         assertTrue(page.contains("target missed, 160 B instead of at most 150 B; 1.33x of JGroups"), page);
     }
 
@@ -188,10 +188,10 @@ class ReportTest {
     @Test
     void behind_comparesShuffledDeliveryWithThatInOrder() {
         String raw = """
-                [{"benchmark": "a.W9Delivery.deliver", "vmName": "VM", "vmVersion": "17",
+                [{"benchmark": "a.W9Delivery.deliver", "vmName": "VM", "vmVersion": "25",
                   "params": {"order": "IN_ORDER", "size": "1000"},
                   "primaryMetric": {"scoreUnit": "ns/op", "rawData": [[1000.0]]}},
-                 {"benchmark": "a.W9Delivery.deliver", "vmName": "VM", "vmVersion": "17",
+                 {"benchmark": "a.W9Delivery.deliver", "vmName": "VM", "vmVersion": "25",
                   "params": {"order": "RANDOM", "size": "1000"},
                   "primaryMetric": {"scoreUnit": "ns/op", "rawData": [[%s]]}}]
                 """;
@@ -224,11 +224,11 @@ class ReportTest {
                 "abc1234",
                 "2026-01-02T03:04Z",
                 "",
-                "25.0.1",
+                "26.0.1",
                 List.of(),
                 results(raw + "]"));
-        assertEquals("curves-jdk25", curves.name());
-        Document document = xml(RunPages.files(SuiteResult.of(curves)).get("curves-jdk25-heap.svg"));
+        assertEquals("curves-jdk26", curves.name());
+        Document document = xml(RunPages.files(SuiteResult.of(curves)).get("curves-jdk26-heap.svg"));
         double first = hinted(document, "set of N, beyond the elements, 1,000, ours");
         double second = hinted(document, "set of N, beyond the elements, 10,000, ours");
         double third = hinted(document, "set of N, beyond the elements, 1,000,000, ours");

@@ -38,14 +38,14 @@ class SentencesTest {
                 commit,
                 "2026-01-02",
                 "a box",
-                "17",
+                "25",
                 List.of(),
                 new Results(entries));
     }
 
     private static Run timed(int method, String part, Measure measure, int warmUps) {
         String entries = """
-            [{"benchmark": "a.%s", "vmName": "VM", "vmVersion": "17", "warmupIterations": %d, "warmupTime": "1000 ms",
+            [{"benchmark": "a.%s", "vmName": "VM", "vmVersion": "25", "warmupIterations": %d, "warmupTime": "1000 ms",
               "primaryMetric": {"scoreUnit": "ns/op", "rawData": [[1]]}}]
             """.formatted(measure.key(), warmUps);
         return run(method, part, "aaa", JsonParser.parseString(entries).getAsJsonArray());

@@ -106,7 +106,7 @@ final class Internals {
                     return note(annotation, method);
                 }
 
-                /** An override with other parameter types is what the compiler's bridge method calls. */
+                /* An override with other parameter types is what the compiler's bridge method calls. */
                 @Override
                 public void visitMethodInsn(int opcode, String owner, String called, String its, boolean onInterface) {
                     if ((access & Opcodes.ACC_BRIDGE) != 0 && members.contains(method)) {

@@ -214,7 +214,7 @@ public final class SpaceStories implements Stories {
     }
 
     private String syncedClient() {
-        return inProcess(builder("server", database), (served, unused) -> {
+        return inProcess(builder("server", database), (served, _) -> {
             try (SpaceEndpoint endpoint = SpaceEndpoint.builder(
                                     served, (token, handshake) -> Optional.of(token), (user, space) -> Access.WRITE)
                             .clock(clock)

@@ -53,7 +53,7 @@ final class SwitchedNetwork implements ClientNetwork {
         return ClientNetwork.webSocket(URI.create("ws://127.0.0.1:" + present.port + "/spaces"), HTTP)
                 .connect(token, new Receiver(session, present))
                 .thenApply(connection -> {
-                    var unused = present.end.thenRun(() -> connection.close(1000, "offline"));
+                    var _ = present.end.thenRun(() -> connection.close(1000, "offline"));
                     return connection;
                 });
     }

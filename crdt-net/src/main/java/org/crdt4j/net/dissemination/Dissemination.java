@@ -142,7 +142,7 @@ public final class Dissemination {
 
     /* A lost message is made up for by the next comparison. */
     private void say(ReplicaId to, LinkMessage message) {
-        boolean unused = send.test(to, message);
+        boolean _ = send.test(to, message);
     }
 
     // --- deltas

@@ -60,7 +60,7 @@ final class SharedAddresses {
                 alive.add(member.replica());
                 PeerAddress address = Members.address(member.address());
                 if (address != null && before.contains(member.replica())) {
-                    names.computeIfAbsent(address, unused -> new ArrayList<>()).add(member.name());
+                    names.computeIfAbsent(address, _ -> new ArrayList<>()).add(member.name());
                 }
             }
         }

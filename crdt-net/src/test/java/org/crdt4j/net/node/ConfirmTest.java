@@ -354,7 +354,7 @@ final class ConfirmTest {
         Semaphore database = new Semaphore(0);
         CountDownLatch blocked = new CountDownLatch(stages);
         for (int stage = 0; stage < stages; stage++) {
-            CompletableFuture<Void> unused = eu.confirm(1, LONG).thenRun(() -> {
+            CompletableFuture<Void> _ = eu.confirm(1, LONG).thenRun(() -> {
                 blocked.countDown();
                 database.acquireUninterruptibly();
             });

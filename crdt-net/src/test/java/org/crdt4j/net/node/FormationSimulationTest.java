@@ -211,7 +211,7 @@ final class FormationSimulationTest {
     @Test
     void seedThatRestartsWithANewIdentity_isNotTakenForABalancer() {
         List<Integer> identities = new ArrayList<>(List.of(1, 2, 3, 4));
-        cluster = new SimulatedCluster<>(0, port -> new FakeReplica(identities.remove(0)));
+        cluster = new SimulatedCluster<>(0, port -> new FakeReplica(identities.removeFirst()));
         running.addAll(cluster.mesh(3));
         cluster.run(Duration.ofSeconds(10));
         running.get(0).crash();

@@ -17,6 +17,6 @@ final class GossipOverSecretTest extends GossipContract {
 
     @Override
     ThreadFactory newThreads(String prefix) {
-        return VirtualThreads.ifAny(prefix);
+        return Thread.ofVirtual().name(prefix, 0).factory();
     }
 }

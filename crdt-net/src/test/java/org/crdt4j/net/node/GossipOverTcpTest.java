@@ -14,6 +14,6 @@ final class GossipOverTcpTest extends GossipContract {
 
     @Override
     ThreadFactory newThreads(String prefix) {
-        return VirtualThreads.ifAny(prefix);
+        return Thread.ofVirtual().name(prefix, 0).factory();
     }
 }

@@ -16,6 +16,6 @@ final class HostilePeersOverTcpTest extends HostilePeerContract {
 
     @Override
     ThreadFactory newThreads(String prefix) {
-        return VirtualThreads.ifAny(prefix);
+        return Thread.ofVirtual().name(prefix, 0).factory();
     }
 }

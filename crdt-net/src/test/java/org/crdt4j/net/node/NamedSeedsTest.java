@@ -28,7 +28,7 @@ final class NamedSeedsTest extends LiveNodes {
 
     @Override
     ThreadFactory newThreads(String prefix) {
-        return VirtualThreads.ifAny(prefix);
+        return Thread.ofVirtual().name(prefix, 0).factory();
     }
 
     private record Named(Transport wires, List<PeerAddress> running) implements Transport {

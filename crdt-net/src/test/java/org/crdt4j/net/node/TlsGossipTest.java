@@ -47,7 +47,7 @@ final class TlsGossipTest extends LiveNodes {
 
     @Override
     ThreadFactory newThreads(String prefix) {
-        return VirtualThreads.ifAny(prefix);
+        return Thread.ofVirtual().name(prefix, 0).factory();
     }
 
     private static Transport tls(SSLContext context) {

@@ -87,9 +87,9 @@ final class HoldingDisk implements Disk {
     }
 
     private static boolean waitsFor(Thread thread, Thread holder) {
-        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId(), 16);
+        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId(), 16);
         return info != null
-                && (info.getLockOwnerId() == holder.getId()
+                && (info.getLockOwnerId() == holder.threadId()
                         || Arrays.stream(info.getStackTrace())
                                 .anyMatch(frame -> frame.getMethodName().equals("awaitBriefly")));
     }

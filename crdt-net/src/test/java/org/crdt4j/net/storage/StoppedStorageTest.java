@@ -89,7 +89,7 @@ final class StoppedStorageTest {
     void flushThatDoesNotEnd_holdsUpNeitherOtherWritersNorTheClose() {
         open(Durability.POWER_LOSS);
         stickAt("force journal-1");
-        var unused = inNewThread(() -> replica.counter("visits").increment());
+        var _ = inNewThread(() -> replica.counter("visits").increment());
         stuck.join();
         CompletableFuture<?> waiting =
                 inNewThread(() -> replica.counter("visits").increment());

@@ -61,7 +61,7 @@ final class StorageShortageTest {
     void snapshotWithoutAThread_isWrittenLater() {
         open(Disk.SYSTEM).close();
         Replica replica = open(Disk.SYSTEM);
-        try (var unused = ThreadStarts.refuse("crdt4j-storage"::equals)) {
+        try (var _ = ThreadStarts.refuse("crdt4j-storage"::equals)) {
             replica.map("pages").putAll(pages());
             replica.tick();
             assertFalse(hasSecondSnapshot());

@@ -48,7 +48,7 @@ public class Office {
                 return assigned.of(user).contains(space) ? Access.WRITE : Access.NONE;
             }
 
-            /** The token is the name of the user here. A real application checks a session or a JWT. */
+            /* The token is the name of the user here. A real application checks a session or a JWT. */
             @Override
             public Optional<Principal> authenticate(String token, Handshake handshake) {
                 return Optional.of(() -> token);

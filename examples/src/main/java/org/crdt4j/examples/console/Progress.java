@@ -33,21 +33,10 @@ public final class Progress {
      *
      * @return true if input and output are a terminal that can redraw a line
      */
-    @SuppressWarnings("SystemConsoleNull") // null means no terminal on JDK 17 to 21; see isTerminal(Console)
+    @SuppressWarnings("SystemConsoleNull") // JDK 25 has no console without a terminal
     public static boolean isTerminal() {
         Console console = System.console();
-        return console != null && isTerminal(console) && !"dumb".equals(System.getenv("TERM"));
-    }
-
-    /* From JDK 22 on there may be a console without a terminal; Console.isTerminal() exists since then. */
-    private static boolean isTerminal(Console console) {
-        try {
-            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (NoSuchMethodException e) {
-            return true;
-        } catch (ReflectiveOperationException e) {
-            return false;
-        }
+        return console != null && console.isTerminal() && !"dumb".equals(System.getenv("TERM"));
     }
 
     /**

@@ -50,7 +50,7 @@ public final class Termination implements AutoCloseable {
     void terminate() {
         requested.countDown();
         try {
-            boolean unused = cleanedUp.await(patienceNanos, TimeUnit.NANOSECONDS);
+            boolean _ = cleanedUp.await(patienceNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -77,7 +77,7 @@ final class EditorServer implements AutoCloseable {
             case "GET /sockets" -> LocalServer.sendText(exchange, 200, String.join("\n", neighbours.socketsFrom(node)));
             case "POST /stop" -> {
                 LocalServer.sendText(exchange, 200, "");
-                CompletableFuture<Void> unused = CompletableFuture.runAsync(() -> neighbours.stop(node));
+                CompletableFuture<Void> _ = CompletableFuture.runAsync(() -> neighbours.stop(node));
             }
             default -> file(exchange, path.equals("/") ? "editor.html" : path.substring(1));
         }

@@ -4,6 +4,7 @@ package org.crdt4j.examples.input;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -93,7 +94,8 @@ public final class CsvInput {
             OptionalInt declared = CsvText.declaredSeparator(reader);
             Header header = Header.find(reader, declared, List.of(columns));
             CsvReader.CsvReaderBuilder csv = CsvReader.builder().fieldSeparator(header.separator());
-            csv.allowMissingFields(true).allowExtraFields(true); // checked below, where the message can name the line
+            // The number of fields is checked below, where the message can name the line.
+            csv.missingFieldStrategy(FieldMismatchStrategy.IGNORE).extraFieldStrategy(FieldMismatchStrategy.IGNORE);
             return new CsvInput(name, header, declared.isPresent())
                     .rows(csv.ofCsvRecord(reader).iterator(), columns);
         } catch (CharacterCodingException e) {

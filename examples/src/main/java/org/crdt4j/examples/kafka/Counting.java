@@ -124,7 +124,7 @@ final class Counting {
                     String article = "article-" + random.nextInt(ARTICLES);
                     long amount = 1L + random.nextInt(20);
                     truth.merge(article, amount, Long::sum);
-                    Future<?> unused = till.send(new ProducerRecord<>(TOPIC, article, "" + amount));
+                    Future<?> _ = till.send(new ProducerRecord<>(TOPIC, article, "" + amount));
                 }
                 till.commitTransaction();
             }

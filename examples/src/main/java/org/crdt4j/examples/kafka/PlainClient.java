@@ -64,7 +64,7 @@ final class PlainClient implements AutoCloseable {
     /** Sends a message under a key that is as long as that of a change. */
     void send(int number, byte[] message) {
         byte[] key = {1, 2, 3, 4, 5, (byte) (number >> 16), (byte) (number >> 8), (byte) number};
-        var unused = producer.send(new ProducerRecord<>(log.topic(), 0, key, message));
+        var _ = producer.send(new ProducerRecord<>(log.topic(), 0, key, message));
     }
 
     @Override

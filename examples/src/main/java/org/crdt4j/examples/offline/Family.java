@@ -114,7 +114,7 @@ final class Family implements AutoCloseable {
 
     /** Grants or revokes the access of a user to the family list. */
     void switchAccess(String user, boolean on) {
-        Device unused = device(user); // refuses an unknown user
+        Device _ = device(user); // refuses an unknown user
         if (on) {
             members.add(user);
         } else {

@@ -33,7 +33,7 @@ final class Player implements AutoCloseable {
     public void close() {
         timer.shutdown();
         try {
-            boolean unused = timer.awaitTermination(1, TimeUnit.MINUTES);
+            boolean _ = timer.awaitTermination(1, TimeUnit.MINUTES);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -105,6 +105,6 @@ public final class Main {
                 LOGGER.log(Level.WARNING, "the " + name + " has failed, and will try again", failure);
             }
         };
-        var unused = timer.scheduleWithFixedDelay(guarded, 0, 1, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(guarded, 0, 1, TimeUnit.SECONDS);
     }
 }

@@ -36,7 +36,7 @@ final class Showcase {
         west.forEach((sku, units) -> byBoth.put(sku, Math.min(units, east.getOrDefault(sku, 0L))));
         stock.values().removeIf(units -> units >= 0);
         List<String> skus = new ArrayList<>(stock.keySet());
-        skus.sort(Comparator.comparing((String sku) -> -byBoth.getOrDefault(sku, 0L))
+        skus.sort(Comparator.comparingLong((String sku) -> -byBoth.getOrDefault(sku, 0L))
                 .thenComparing(Comparator.naturalOrder()));
         return List.copyOf(skus.subList(0, Math.min(count, skus.size())));
     }

@@ -44,7 +44,7 @@ final class RateLimitJob implements Cluster.Job<Predicate<String>> {
     @Override
     public void work(Cluster<Predicate<String>> cluster) {
         if (cluster.hasJumpingClocks()) { // the windows are those of the clocks, so only a first request is certain
-            boolean unused = cluster.anyMember().job.test("greedy");
+            boolean _ = cluster.anyMember().job.test("greedy");
             assertTrue(cluster.anyMember().job.test("client-" + clients++), "a new client is refused");
             return;
         }

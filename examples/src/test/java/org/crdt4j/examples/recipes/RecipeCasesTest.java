@@ -408,13 +408,8 @@ final class RecipeCasesTest {
         two.expire();
     }
 
-    /* The threads are virtual from JDK 21 on. */
     private static void inThreads(IntConsumer work) throws Exception {
-        ExecutorService threads = Runtime.version().feature() < 21
-                ? Executors.newCachedThreadPool()
-                : (ExecutorService) Executors.class
-                        .getMethod("newVirtualThreadPerTaskExecutor")
-                        .invoke(null);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
             List<Callable<Object>> tasks = IntStream.range(0, THREADS)
                     .mapToObj(thread -> Executors.callable(() -> work.accept(thread)))

@@ -240,7 +240,8 @@ final class CheckoutTest {
     }
 
     private void send(Event... events) {
-        Stream.concat(Stream.of(events), Stream.of(events)).forEach(checkout::accept);
+        Stream.of(events).forEach(checkout::accept);
+        Stream.of(events).forEach(checkout::accept);
     }
 
     private void expectAfter(Duration time, String... letters) throws SQLException {

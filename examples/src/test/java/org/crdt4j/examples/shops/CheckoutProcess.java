@@ -73,7 +73,7 @@ final class CheckoutProcess {
                 System.err.println("the round has failed: " + failure);
             }
         };
-        var unused = Executors.newSingleThreadScheduledExecutor()
+        var _ = Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(round, 0, PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         System.out.println("ready");
         return shops::checkout;

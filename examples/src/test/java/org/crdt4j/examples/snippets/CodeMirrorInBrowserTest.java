@@ -69,7 +69,7 @@ final class CodeMirrorInBrowserTest {
     }
 
     private void repeat(Runnable task) {
-        var unused = timer.scheduleWithFixedDelay(task, 100, 100, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(task, 100, 100, TimeUnit.MILLISECONDS);
     }
 
     private Chromium window(String name, Replica node) throws Exception {

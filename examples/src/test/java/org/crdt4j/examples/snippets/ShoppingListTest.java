@@ -146,7 +146,6 @@ final class ShoppingListTest {
         }
     }
 
-    /** Without this plugin, Maven 3.8 takes Surefire 2.12.4, which runs no property of jqwik and reports success. */
     @Test
     void buildFile_namesTheSurefireThatRunsJqwikInThisBuild() throws IOException {
         String page = Files.readString(REPOSITORY.resolve("docs/tutorial.md"));

@@ -109,7 +109,7 @@ final class YServerTest {
                 })
                 .get(2, TimeUnit.MINUTES);
         try {
-            var unused = browser.sendBinary(ByteBuffer.wrap(new byte[] {0, 0, 1, 0}), true);
+            var _ = browser.sendBinary(ByteBuffer.wrap(new byte[] {0, 0, 1, 0}), true);
             return first.get(2, TimeUnit.MINUTES);
         } finally {
             browser.abort();

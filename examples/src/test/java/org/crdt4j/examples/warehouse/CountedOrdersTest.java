@@ -138,7 +138,7 @@ final class CountedOrdersTest {
         for (int from = 0, attempt = 1; from < orders.size(); attempt++) {
             shop.beginTransaction();
             for (Movement order : orders.subList(from, Math.min(orders.size(), from + IN_A_TRANSACTION))) {
-                Future<?> unused = shop.send(
+                Future<?> _ = shop.send(
                         new ProducerRecord<>(TOPIC, order.sku(), "" + order.units()),
                         (written, failure) -> ends.merge(written.partition(), written.offset() + 1, Math::max));
             }

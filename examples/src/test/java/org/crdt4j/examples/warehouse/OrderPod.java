@@ -46,7 +46,7 @@ final class OrderPod {
                 tx.<Integer>set("orders").add(Integer.valueOf(order[0]));
                 tx.counter("stock/" + order[1]).increment(Long.parseLong(order[2]));
             });
-            CompletableFuture<Void> unused =
+            CompletableFuture<Void> _ =
                     node.confirm(Integer.parseInt(order[3]), TIMEOUT).thenRun(() -> System.out.println(order[0]));
         }
     }

@@ -167,7 +167,7 @@ final class Following {
     }
 
     private void askTheStore() {
-        List<String> unused = spaces.list("", "", 1);
+        List<String> _ = spaces.list("", "", 1);
     }
 
     /** One call of the handler, within the transaction that takes the space off the table. */

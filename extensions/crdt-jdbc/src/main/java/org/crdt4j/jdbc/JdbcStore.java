@@ -304,7 +304,7 @@ public final class JdbcStore implements Store {
                 return false;
             }
             Logs.writeMarks(session, otherSpace, writes);
-            Head unused = Logs.delete(session, ready.now(), space, tag);
+            Head _ = Logs.delete(session, ready.now(), space, tag);
             return true;
         });
         boolean isDeleted = call("delete a space", deletion);

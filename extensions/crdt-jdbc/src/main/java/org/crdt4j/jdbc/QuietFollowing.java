@@ -116,7 +116,7 @@ final class QuietFollowing implements QuietFollower {
     private void pause() {
         long nanos = Math.max(SHORTEST_POLL_NANOS, Math.min(plan.quiet().toNanos() / 4, SLOW_NANOS));
         try {
-            boolean unused = wakeUps.tryAcquire(nanos, TimeUnit.NANOSECONDS);
+            boolean _ = wakeUps.tryAcquire(nanos, TimeUnit.NANOSECONDS);
             wakeUps.drainPermits();
         } catch (InterruptedException interruption) {
             Listeners.LOG.log(Level.DEBUG, "The follower '" + plan.name() + "' ignores an interrupt.", interruption);
@@ -196,7 +196,7 @@ final class QuietFollowing implements QuietFollower {
         try {
             ApplicationCode.run(() -> handler.accept(held.waiting().space()));
         } catch (Throwable thrown) { // Kotlin code throws checked exceptions too
-            boolean unused = Thread.interrupted(); // a pool would refuse a connection
+            boolean _ = Thread.interrupted(); // a pool would refuse a connection
             queue.retryLater(held.waiting(), thrown, session -> tables.release(session, held));
             return;
         }

@@ -224,7 +224,7 @@ public final class SpaceFollower implements AutoCloseable {
 
     private void pause() {
         try {
-            boolean unused = closing.await(pollEvery.toNanos(), TimeUnit.NANOSECONDS);
+            boolean _ = closing.await(pollEvery.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException byAHandler) {
             Listeners.LOG.log(Level.DEBUG, "The follower '" + name + "' ignores an interrupt.", byAHandler);
         }

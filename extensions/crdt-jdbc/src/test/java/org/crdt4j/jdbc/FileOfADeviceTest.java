@@ -45,7 +45,7 @@ final class FileOfADeviceTest {
             try (Spaces spaces = device(Path.of(arguments[0])).open()) {
                 count(spaces);
                 System.out.println("stored");
-                int unused = System.in.read();
+                int _ = System.in.read();
             }
         }
     }

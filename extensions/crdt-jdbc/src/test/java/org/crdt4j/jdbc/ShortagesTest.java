@@ -117,7 +117,7 @@ final class ShortagesTest {
     void follower_startsAfterALackOfThreads_andGoesOnAfterALackOfHeap() {
         Spaces spaces = open(new MemoryStore());
         SpaceFollower follower;
-        try (var unused = ThreadStarts.refuse(name -> name.startsWith("crdt4j-follower"))) {
+        try (var _ = ThreadStarts.refuse(name -> name.startsWith("crdt4j-follower"))) {
             follower = follow(spaces);
         }
         assertHandled(spaces, "before");
@@ -144,7 +144,7 @@ final class ShortagesTest {
         JdbcStore store = JdbcStore.of(sqlite()).createSchema();
         Spaces spaces = open(store);
         QuietFollower.Plan plan = new QuietFollower.Plan("pages", "", SHORT, SHORT, Duration.ofMillis(200));
-        try (var unused = ThreadStarts.refuse(name -> name.startsWith("crdt4j-follower"))) {
+        try (var _ = ThreadStarts.refuse(name -> name.startsWith("crdt4j-follower"))) {
             fixtures.closing(store.follow(plan, handled::add));
         }
         assertHandled(spaces, "before");
@@ -259,7 +259,7 @@ final class ShortagesTest {
     void largeRequest_isSentAfterALackOfThreads() throws SQLException {
         PoolConnections connections = new PoolConnections(sqlite());
         AtomicBoolean hasRefused = new AtomicBoolean();
-        try (var unused = ThreadStarts.refuse(name -> name.equals("crdt4j-delays") && !hasRefused.getAndSet(true))) {
+        try (var _ = ThreadStarts.refuse(name -> name.equals("crdt4j-delays") && !hasRefused.getAndSet(true))) {
             assertEquals("1", connections.send(1 << 20, session -> session.text("select 1")));
         }
     }

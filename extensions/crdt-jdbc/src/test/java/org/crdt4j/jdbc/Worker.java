@@ -62,7 +62,7 @@ final class Worker {
                         }))
                         .thenRun(() -> print(space.name(), element));
                 UNCONFIRMED.put(element, space.name());
-                var unused = printed.thenRun(() -> UNCONFIRMED.remove(element));
+                var _ = printed.thenRun(() -> UNCONFIRMED.remove(element));
                 if (number % 4 == 0) {
                     printed.exceptionally(lost -> null).join();
                     LockSupport.parkNanos(2_000_000);

@@ -204,7 +204,7 @@ final class Compactor implements Runnable {
         progressByPartition.clear();
         try {
             long pause = Math.min(RETRY_NANOS, TimeUnit.NANOSECONDS.convert(rules.interval()));
-            boolean unused = stop.tryAcquire(Math.max(POLL.toNanos(), pause), TimeUnit.NANOSECONDS);
+            boolean _ = stop.tryAcquire(Math.max(POLL.toNanos(), pause), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interruption) { // only close() ends this thread
         }
     }

@@ -190,7 +190,7 @@ final class Outbox {
             if (clock != null) {
                 ChangeTimes.addTo(record.headers(), clock);
             }
-            var unused = sender.send(record, (metadata, failure) -> acknowledged(sender, failure));
+            var _ = sender.send(record, (metadata, failure) -> acknowledged(sender, failure));
         } catch (RuntimeException refusal) { // as when this thread is interrupted
             acknowledged(sender, refusal);
         } catch (Error failure) { // the buffer of the producer may have half of the record
@@ -265,7 +265,7 @@ final class Outbox {
         byte[] epochKey = lost == null ? null : ChangeKey.ofEpoch(identity, epochId); // it may have been truncated too
         writer.write(partition, epochKey, ChangeKey.ofChange(epochId, last), messages);
         synchronized (sendLock) {
-            byte[] unused = pack.take(); // the bundle has these changes
+            byte[] _ = pack.take(); // the bundle has these changes
             try {
                 release(last, lost).forEach(this::take);
             } catch (Error interruption) {

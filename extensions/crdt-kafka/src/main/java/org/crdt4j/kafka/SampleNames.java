@@ -82,7 +82,7 @@ final class SampleNames {
             Producer<byte[], byte[]> producer = producers.get();
             isSending = true;
             try {
-                var unused = producer.send(record(), (metadata, failure) -> {
+                var _ = producer.send(record(), (metadata, failure) -> {
                     stored = failure == null ? count : stored;
                     isSending = false;
                 });

@@ -109,7 +109,7 @@ final class TopicClasses {
         try {
             ClassLayouts changed = change.apply(read());
             writer.beginTransaction();
-            var unused = writer.send(recordOf(changed));
+            var _ = writer.send(recordOf(changed));
             writer.commitTransaction();
         } finally {
             Clients.close(writer, Duration.ofMillis(Clients.ATTEMPT_MILLIS));

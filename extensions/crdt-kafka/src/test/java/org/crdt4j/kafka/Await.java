@@ -47,7 +47,7 @@ final class Await {
     /* it runs in this process */
     private static void leaveProcessorToBroker() {
         try {
-            boolean unused = new CountDownLatch(1).await(2, TimeUnit.MILLISECONDS);
+            boolean _ = new CountDownLatch(1).await(2, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interruption) {
             throw new AssertionError(interruption);
         }

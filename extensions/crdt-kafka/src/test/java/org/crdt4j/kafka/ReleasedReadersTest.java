@@ -123,7 +123,7 @@ final class ReleasedReadersTest {
         till.beginTransaction();
         for (int sale = 0; sale < PARTITIONS * (commits ? 10 : 1_100); sale++) {
             String article = "article " + sale % 7;
-            Future<?> unused = till.send(new ProducerRecord<>("sales", sale % PARTITIONS, null, article));
+            Future<?> _ = till.send(new ProducerRecord<>("sales", sale % PARTITIONS, null, article));
             if (commits) {
                 sold.merge(article, 1L, Long::sum);
             }

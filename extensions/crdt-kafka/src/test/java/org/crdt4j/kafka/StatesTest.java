@@ -177,7 +177,7 @@ final class StatesTest {
             properties.put("value.serializer", ByteArraySerializer.class);
             Replica earlier = Replica.builder("earlier").open();
             try (Producer<byte[], byte[]> log = new KafkaProducer<>(properties)) {
-                var unused = log.send(new ProducerRecord<>(
+                var _ = log.send(new ProducerRecord<>(
                         topic.name(), 0, twoHoursAgo, ChangeKey.ofEpoch(earlier.id(), 1), new byte[0]));
                 earlier.onLocalEvent(event -> {
                     var unusedResult = log.send(new ProducerRecord<>(

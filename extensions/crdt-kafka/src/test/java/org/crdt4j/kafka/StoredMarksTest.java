@@ -129,7 +129,7 @@ final class StoredMarksTest {
             for (boolean isCommitted : commits) {
                 till.beginTransaction();
                 for (int sale = 0; sale < 10; sale++) {
-                    Future<?> unused = till.send(new ProducerRecord<>(topic, new byte[1]));
+                    Future<?> _ = till.send(new ProducerRecord<>(topic, new byte[1]));
                 }
                 till.flush();
                 if (isCommitted) {

@@ -78,7 +78,7 @@ final class TopicReaderOnBrokerTest {
     private void sellTen(Producer<byte[], byte[]> till, boolean commits) {
         till.beginTransaction();
         for (int sale = 0; sale < 10; sale++) {
-            Future<?> unused = till.send(
+            Future<?> _ = till.send(
                     new ProducerRecord<>(topic, 0, System.currentTimeMillis() + 1_800_000, null, new byte[1]));
         }
         till.flush();
@@ -139,7 +139,7 @@ final class TopicReaderOnBrokerTest {
                 SharedBroker.clients().transactional(topic, Duration.ZERO, TransactionTime.LONGEST)) {
             till.beginTransaction();
             for (int sale = 0; sale < 4_000; sale++) {
-                Future<?> unused = till.send(new ProducerRecord<>(topic, sale % 2, null, new byte[1]));
+                Future<?> _ = till.send(new ProducerRecord<>(topic, sale % 2, null, new byte[1]));
             }
             till.commitTransaction();
         }
@@ -181,7 +181,7 @@ final class TopicReaderOnBrokerTest {
         try (Producer<String, String> till =
                 new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer())) {
             for (int sale = 0; sale < records; sale++) {
-                Future<?> unused = till.send(new ProducerRecord<>(topic, sale % 2, null, "tea"));
+                Future<?> _ = till.send(new ProducerRecord<>(topic, sale % 2, null, "tea"));
             }
         }
     }
@@ -258,7 +258,7 @@ final class TopicReaderOnBrokerTest {
                         () -> pollUntil(reader, () -> {
                             sell(2);
                             sent.addAndGet(2);
-                            boolean unused = hasAll.getAsBoolean();
+                            boolean _ = hasAll.getAsBoolean();
                             return false;
                         }));
                 assertEquals(Reason.WRONG_TOPIC, refusal.reason());

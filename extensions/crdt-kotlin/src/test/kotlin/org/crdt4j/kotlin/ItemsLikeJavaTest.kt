@@ -140,7 +140,7 @@ class ItemsLikeJavaTest {
         }
     }
 
-    private fun costs(plan: Any, make: (ReplicatedDocument, Change) -> Any): Map<String, Long> {
+    private fun costs(plan: Any, make: (ReplicatedDocument, Change) -> Unit): Map<String, Long> {
         val (author, peer) = listOf(replica(1), replica(2))
         author.plan.write(plan)
         author.sendTo(peer)
@@ -148,7 +148,7 @@ class ItemsLikeJavaTest {
         val changes = mapOf<String, (Int) -> Change>(
             "add" to { add(Task(SIZE + it)) }, "move" to { move(it, it + 9) }, "update" to { rename(it, "new") }, "remove" to { remove(it) },
         )
-        val ways = mapOf<String, (Change) -> Any>(
+        val ways = mapOf<String, (Change) -> Unit>(
             "alone" to { make(author.plan, it) },
             "in a transaction" to { change -> author.update { make(it.document("plan"), change) } },
             "with a listener" to { change -> author.plan.onChange { }.use { make(author.plan, change) } },

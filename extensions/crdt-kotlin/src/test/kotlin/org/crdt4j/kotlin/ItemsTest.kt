@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-@file:OptIn(ExperimentalTime::class, ExperimentalUuidApi::class)
-
 package org.crdt4j.kotlin
 
 import java.util.UUID
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.minutes
-import kotlin.time.ExperimentalTime
 import kotlin.time.Instant
-import kotlin.uuid.ExperimentalUuidApi
 import kotlin.uuid.Uuid
 import kotlinx.collections.immutable.PersistentList
 import kotlinx.collections.immutable.persistentListOf

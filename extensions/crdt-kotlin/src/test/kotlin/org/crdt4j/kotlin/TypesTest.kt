@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-@file:OptIn(ExperimentalTime::class, ExperimentalUuidApi::class)
-
 package org.crdt4j.kotlin
 
 import java.io.File
@@ -12,11 +10,9 @@ import kotlin.time.Duration.Companion.milliseconds
 import kotlin.time.Duration.Companion.minutes
 import kotlin.time.Duration.Companion.nanoseconds
 import kotlin.time.Duration.Companion.seconds
-import kotlin.time.ExperimentalTime
 import kotlin.time.Instant
 import kotlin.time.toJavaDuration
 import kotlin.time.toJavaInstant
-import kotlin.uuid.ExperimentalUuidApi
 import kotlin.uuid.Uuid
 import kotlin.uuid.toJavaUuid
 import kotlinx.collections.immutable.ImmutableList
@@ -317,8 +313,8 @@ class TypesTest {
     fun aRegisteredClassKeepsItsForm() {
         val codec = Codec.builder()
             .register<Payment.Cash>(100)
-            .register(Uuid::class.java, 101, { it.toString() }, { Uuid.parse(it as String) })
-            .register(PersistentSet::class.java, 102, { it.toList() }, { persistentSetOf<Any?>().addAll(it as List<*>) })
+            .register(Uuid::class.java, 101, { it.toString() }, { Uuid.parse(it) })
+            .register(PersistentSet::class.java, 102, { it.toList() }, { persistentSetOf<Any?>().addingAll(it) })
             .build()
         val (writer, reader) = listOf(replica(1, codec), replica(2, codec))
         val tagged = Tagged(id, Payment.Cash, persistentSetOf("a"))
@@ -341,7 +337,7 @@ class TypesTest {
 
     data class Book(@MergeById("id") val contacts: List<Contact> = emptyList())
 
-    private val invalidEdits = listOf<(org.crdt4j.document.Place) -> Any>(
+    private val invalidEdits = listOf<(org.crdt4j.document.Place) -> Unit>(
         { it.at("email").assign("ask Ann") },
         { it.at("age").assign(0) },
         { it.at("sender").assign("ask Ann") },

@@ -103,7 +103,7 @@ final class ShortagesTest {
             assertTrue(isAnswered(open));
             ProbedSelector before = selector();
 
-            try (var unused = ThreadStarts.refuse(name -> name.startsWith("crdt4j-server"))) {
+            try (var _ = ThreadStarts.refuse(name -> name.startsWith("crdt4j-server"))) {
                 before.getSelector().close();
                 server.watchdog().check();
             }

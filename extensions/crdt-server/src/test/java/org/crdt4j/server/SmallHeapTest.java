@@ -222,7 +222,7 @@ final class SmallHeapTest {
 
         /** Returns whether the update was stored. */
         boolean send(byte[] update) throws InterruptedException {
-            byte[] unused = stateVector();
+            byte[] _ = stateVector();
             write(SYNC, 1, update);
             while (true) {
                 ByteInput in = next();

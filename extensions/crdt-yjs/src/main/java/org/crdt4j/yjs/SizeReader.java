@@ -70,7 +70,7 @@ final class SizeReader {
             clock = in.count();
             decoded += CLIENT;
             inserted += known(client) == null ? CLIENT : 0;
-            boolean unused = isFirstMention(client);
+            boolean _ = isFirstMention(client);
             for (; count > 0; count--) {
                 readItem(in);
             }

@@ -46,7 +46,7 @@ final class NodeSettings {
 
     private static void using(String property, String remedy, Supplier<?> step) {
         try {
-            Object unused = step.get();
+            Object _ = step.get();
         } catch (IllegalArgumentException refusal) {
             throw SettingException.withoutValue("The value of " + property + " cannot be used", remedy);
         }

@@ -111,7 +111,7 @@ final class WrittenKeys {
         return name -> values.keySet().stream()
                 .filter(setting -> setting.isVariable() ? setting.hasLettersOf(name) : setting.key.equals(name))
                 .findFirst()
-                .flatMap(values::get)
+                .flatMap(setting -> values.getOrDefault(setting, Optional.empty()))
                 .or(() -> Optional.ofNullable(exact.get(name)));
     }
 

@@ -77,7 +77,7 @@ final class EndpointsTest {
                             () -> "token")
                     .open()) {
                 CompletableFuture<String> turnedAway = new CompletableFuture<>();
-                var unused = stranger.space("any").sync().onStatus(status -> {
+                var _ = stranger.space("any").sync().onStatus(status -> {
                     if (status.reason().contains("token")) {
                         turnedAway.complete(status.reason());
                     }

@@ -64,8 +64,7 @@ final class MeasurementsTest {
     @SuppressWarnings("try") // the refusal only has to be closed
     void shortage_isSurvived_andAnyOtherErrorIsReported() {
         AtomicInteger starts = new AtomicInteger();
-        try (var unused = ThreadStarts.refuse(
-                        name -> name.equals("crdt4j-object-sizes") && starts.incrementAndGet() == 1);
+        try (var _ = ThreadStarts.refuse(name -> name.equals("crdt4j-object-sizes") && starts.incrementAndGet() == 1);
                 Measurements measurements = new Measurements(
                         () -> switch (runs.incrementAndGet()) {
                             case 1 -> throw new OutOfMemoryError("Java heap space");

@@ -43,7 +43,7 @@ final class OutsideTransactionsTest {
     @SuppressWarnings("try") // the refusal only has to be closed
     void call_waitsForAThread_andKeepsAnInterruption() {
         AtomicInteger starts = new AtomicInteger();
-        try (var unused = ThreadStarts.refuse(name -> name.equals("crdt4j-store") && starts.incrementAndGet() == 1)) {
+        try (var _ = ThreadStarts.refuse(name -> name.equals("crdt4j-store") && starts.incrementAndGet() == 1)) {
             Thread.currentThread().interrupt();
             List<String> threads = list(() -> List.of(Thread.currentThread().getName()));
             assertTrue(Thread.interrupted());

@@ -268,7 +268,7 @@ public final class SmallScope<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
                 if (!order.contains(next)) {
                     order.add(next);
                     schedules += deliverRest(order);
-                    order.remove(order.size() - 1);
+                    order.remove(/* index */ order.size() - 1);
                 }
             }
             return schedules;

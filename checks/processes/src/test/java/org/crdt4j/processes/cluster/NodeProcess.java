@@ -120,7 +120,7 @@ public final class NodeProcess {
 
     /** Sends a command whose result does not matter. */
     public void tell(Command command, Object... arguments) {
-        var unused = send(command, arguments);
+        var _ = send(command, arguments);
     }
 
     /** Sends a command, and waits for its result. A command may wait up to the limit itself, so this waits twice as long. */

@@ -63,7 +63,7 @@ final class Shutdowns {
                 DatabaseFaults.promoteStandby(cluster);
             }
         }
-        boolean unused = Waits.within(choices.of(OUTAGES), closed::isDone);
+        boolean _ = Waits.within(choices.of(OUTAGES), closed::isDone);
         DatabaseFaults.useNewPrimary(cluster);
         restart(cluster, choices, server, closed);
     }

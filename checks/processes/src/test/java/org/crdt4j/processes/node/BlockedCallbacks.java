@@ -114,7 +114,7 @@ final class BlockedCallbacks implements AutoCloseable {
     }
 
     private static void blockAfter(CompletableFuture<Void> confirmation, Runnable block) {
-        var unused = confirmation.thenRun(block);
+        var _ = confirmation.thenRun(block);
     }
 
     private Runnable listenAndChange(Space listened, Space changed, Runnable block) {

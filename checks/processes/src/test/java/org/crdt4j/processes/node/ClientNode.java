@@ -61,7 +61,7 @@ final class ClientNode extends Node {
     @Override
     CompletableFuture<Void> confirm(Space space, String id, Runnable changes) {
         return space.sync().confirm(() -> {
-            var unused = space.confirm(changes).thenRun(() -> Reports.send(Report.Type.SAVED_ON_DEVICE, id));
+            var _ = space.confirm(changes).thenRun(() -> Reports.send(Report.Type.SAVED_ON_DEVICE, id));
         });
     }
 

@@ -35,7 +35,7 @@ final class Methods {
     }
 
     List<Method> of(Class<?> type) {
-        return known.computeIfAbsent(type, unused -> {
+        return known.computeIfAbsent(type, _ -> {
             Map<String, Method> found = new TreeMap<>();
             for (Method method : type.getMethods()) {
                 if (!Modifier.isStatic(method.getModifiers())

@@ -183,7 +183,7 @@ final class StoredPair implements Pair {
     public String copyOf(int side) {
         Replica replica = replicas[side];
         try (Replica newcomer = builder(2 + newcomers++).open()) {
-            Object unused = lookup.apply(newcomer); // this makes the type known
+            Object _ = lookup.apply(newcomer); // this makes the type known
             if (dice.oneIn(8)) {
                 export(replica, newcomer);
             } else {

@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-@file:OptIn(ExperimentalTime::class, ExperimentalUuidApi::class)
-
 package org.crdt4j.kotlin.page
 
 import java.io.File
@@ -8,9 +6,7 @@ import java.net.URI
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.minutes
 import kotlin.time.Duration.Companion.seconds
-import kotlin.time.ExperimentalTime
 import kotlin.time.Instant
-import kotlin.uuid.ExperimentalUuidApi
 import kotlin.uuid.Uuid
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers

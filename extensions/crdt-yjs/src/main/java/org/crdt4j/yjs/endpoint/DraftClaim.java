@@ -57,7 +57,7 @@ public final class DraftClaim {
 
     /** Takes the draft out of the mark when the log has it, so that its text is not kept after a user has removed it. */
     void stored(int generationOfSpace, byte[] draft) {
-        boolean unused = replace(generationOfSpace, valueOf(draft), valueOf(new byte[0]));
+        boolean _ = replace(generationOfSpace, valueOf(draft), valueOf(new byte[0]));
     }
 
     @SuppressWarnings("NullAway") // does not see the annotation of the values in the class file of the interface

@@ -180,7 +180,7 @@ final class EditorSocket implements QueuedSession {
         } else if (login.handshake().path().isEmpty() || HocuspocusSocket.asksForADocument(message)) {
             shared = new HocuspocusSocket(editors, login, connection, this::execute, this::admit);
             for (byte[] before : takeEarly()) {
-                Task unused = shared.route(before, beganAt); // there is none, since no document is open
+                Task _ = shared.route(before, beganAt); // there is none, since no document is open
             }
             return shared.route(message, beganAt);
         } else if (earlyBytes + message.length <= EARLY_BYTES) {

@@ -108,7 +108,7 @@ final class FirstContent {
             return;
         }
         byte[] update = winner.orElseThrow();
-        var unused = space.confirm(() -> document.apply(update))
+        var _ = space.confirm(() -> document.apply(update))
                 .thenRunAsync(() -> claim.stored(generationOfSpace, update), threads)
                 .exceptionally(failure -> {
                     YSession.LOGGER.log(Level.DEBUG, "the draft of '" + space.name() + "' stays in its mark", failure);
@@ -233,7 +233,7 @@ final class FirstContent {
             }
             Room room = rooms.find(name);
             if (room != null && (isWritten || answered == asked)) {
-                boolean unused = room.resume();
+                boolean _ = room.resume();
             }
         }
     }

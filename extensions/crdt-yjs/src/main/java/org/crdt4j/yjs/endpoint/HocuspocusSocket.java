@@ -89,7 +89,7 @@ final class HocuspocusSocket {
     boolean callsTheApplication(byte[] message) {
         try {
             ByteInput in = new ByteInput(message);
-            ByteInput unused = in.part();
+            ByteInput _ = in.part();
             long kind = in.number();
             return kind == Messages.AUTHENTICATION
                     || isForAHook(kind)

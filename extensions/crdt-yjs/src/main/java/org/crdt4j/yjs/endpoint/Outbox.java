@@ -47,7 +47,7 @@ final class Outbox {
         boolean wasStored = stored.isDone();
         queue.execute(() -> addAndSend(entry));
         if (!wasStored) {
-            var unused = stored.whenComplete((done, failure) -> queue.execute(this::send));
+            var _ = stored.whenComplete((done, failure) -> queue.execute(this::send));
         }
     }
 

@@ -65,11 +65,11 @@ public final class ValueSizes {
         long bytes = switch (kind) {
             case 127, 126, 121, 120 -> 0;
             case 125 -> {
-                long unused = in.signed();
+                long _ = in.signed();
                 yield NUMBER;
             }
             case 124, 123, 122 -> {
-                long unused = in.big(kind == 124 ? 4 : 8);
+                long _ = in.big(kind == 124 ? 4 : 8);
                 yield kind == 122 ? BIG_NUMBER : NUMBER;
             }
             case 119, 116 -> ofString(in);

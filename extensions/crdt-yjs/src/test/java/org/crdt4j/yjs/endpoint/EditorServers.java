@@ -166,7 +166,7 @@ abstract class EditorServers implements AutoCloseable {
                     .time(() -> start.plusNanos(now.get()))
                     .ticker(now::get)
                     .open();
-            var unused = replicas[server].onPush(message -> pushes.add(new Push(server, message)));
+            var _ = replicas[server].onPush(message -> pushes.add(new Push(server, message)));
             return YEditors.builder(replicas[server]);
         }
 

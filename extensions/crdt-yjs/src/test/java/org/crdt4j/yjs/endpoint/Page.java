@@ -47,7 +47,7 @@ final class Page {
     private YEditors editors;
 
     Page(YEditors editors, String name, String token) {
-        this(editors, name, token, unused -> {});
+        this(editors, name, token, _ -> {});
     }
 
     /** Creates a page that changes its document before it connects. */
@@ -157,7 +157,7 @@ final class Page {
     }
 
     private void take(ByteInput in) {
-        String unused = in.string();
+        String _ = in.string();
         switch (in.octet()) {
             case Messages.SYNC -> {
                 int step = in.octet();

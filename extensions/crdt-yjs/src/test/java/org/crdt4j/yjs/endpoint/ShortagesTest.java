@@ -182,7 +182,7 @@ final class ShortagesTest {
                 .firstContent((name, draft) -> draft.text("notes").insert(0, "row")));
         AtomicInteger refusals = new AtomicInteger();
         Page page;
-        try (var unused =
+        try (var _ =
                 ThreadStarts.refuse(name -> name.equals("crdt4j-editors-hooks") && refusals.incrementAndGet() > 0)) {
             page = new Page(editors, "notes", "token");
             Line.until(() -> refusals.get() > 1);

@@ -120,7 +120,7 @@ final class ShutdownDuringFaultsTest {
         }
 
         void check() {
-            typed.forEach(unused -> pages.add(openPage()));
+            typed.forEach(_ -> pages.add(openPage()));
             edit(random.nextInt(6));
             beginFault();
             edit(1 + random.nextInt(6));

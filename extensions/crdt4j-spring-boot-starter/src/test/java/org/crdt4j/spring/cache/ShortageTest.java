@@ -64,8 +64,7 @@ final class ShortageTest {
         AtomicInteger starts = new AtomicInteger();
         AtomicBoolean isChecked = new AtomicBoolean();
         try (ReplicatedCacheManager caches = manager();
-                var unused =
-                        ThreadStarts.refuse(name -> name.equals("crdt4j-cache") && starts.incrementAndGet() <= 2)) {
+                var _ = ThreadStarts.refuse(name -> name.equals("crdt4j-cache") && starts.incrementAndGet() <= 2)) {
             caches.atFirstEviction(() -> isChecked.set(true));
             caches.getCache("prices").evict("milk");
             hasData.set(true);

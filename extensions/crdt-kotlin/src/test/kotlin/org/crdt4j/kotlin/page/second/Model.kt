@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-@file:OptIn(ExperimentalUuidApi::class)
-
 package org.crdt4j.kotlin.page.second
 
-import kotlin.uuid.ExperimentalUuidApi
 import kotlin.uuid.Uuid
 import org.crdt4j.codec.ClassHistory
 import org.crdt4j.codec.Codec

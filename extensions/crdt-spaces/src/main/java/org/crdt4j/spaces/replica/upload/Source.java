@@ -68,7 +68,7 @@ abstract class Source<T extends Crdt<D, C>, D extends Delta<D>, C> {
     }
 
     final Message.Row row(boolean withRest, Codec codec) {
-        D delta = withRest ? rest().stream().reduce(content(), D::join) : content();
+        D delta = withRest ? rest().stream().reduce(content(), (left, right) -> left.join(right)) : content();
         return Message.Row.ofDelta(
                 entry.name(), entry.type(), codec.encode(entry.type().format(), delta));
     }
