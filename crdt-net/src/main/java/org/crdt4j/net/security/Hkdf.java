@@ -2,8 +2,8 @@
 package org.crdt4j.net.security;
 
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
-import javax.crypto.Mac;
+import javax.crypto.KDF;
+import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /** HKDF with SHA-256 (RFC 5869): extracts one strong key from the available key material, and expands it into several. */
@@ -11,7 +11,7 @@ public final class Hkdf {
     /** The size of a hash and of an extracted key. */
     public static final int HASH = 32;
 
-    private static final String ALGORITHM = "HmacSHA256";
+    private static final String ALGORITHM = "HKDF-SHA256";
 
     private Hkdf() {}
 
@@ -22,7 +22,8 @@ public final class Hkdf {
      * @return {@value #HASH} bytes
      */
     public static byte[] extract(byte[] salt, byte[] material) {
-        return mac(salt.length == 0 ? new byte[HASH] : salt).doFinal(material);
+        return derive(
+                HKDFParameterSpec.ofExtract().addSalt(salt).addIKM(material).extractOnly());
     }
 
     /**
@@ -34,30 +35,14 @@ public final class Hkdf {
      * @return the bytes
      */
     public static byte[] expand(byte[] key, byte[] purpose, int length) {
-        if (length < 0 || length > 255 * HASH) {
-            throw new IllegalArgumentException(length + " bytes cannot be derived; ask for at most " + 255 * HASH);
-        }
-        Mac mac = mac(key);
-        byte[] result = new byte[length];
-        byte[] block = {};
-        for (int made = 0, number = 1; made < length; made += HASH, number++) {
-            mac.update(block);
-            mac.update(purpose);
-            mac.update((byte) number);
-            block = mac.doFinal();
-            System.arraycopy(block, 0, result, made, Math.min(HASH, length - made));
-        }
-        Arrays.fill(block, (byte) 0);
-        return result;
+        return derive(HKDFParameterSpec.expandOnly(new SecretKeySpec(key, "Generic"), purpose, length));
     }
 
-    private static Mac mac(byte[] key) {
+    private static byte[] derive(HKDFParameterSpec parameters) {
         try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key, ALGORITHM));
-            return mac;
+            return KDF.getInstance(ALGORITHM).deriveData(parameters);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM + ", but this one does not", e);
+            throw new IllegalStateException("this JDK cannot derive a key with " + ALGORITHM, e);
         }
     }
 }

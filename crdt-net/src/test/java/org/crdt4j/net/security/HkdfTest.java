@@ -40,6 +40,6 @@ final class HkdfTest {
     @Test
     void moreThanTheRfcAllows_isRefused() {
         assertEquals(8160, Hkdf.expand(new byte[32], new byte[0], 8160).length);
-        assertThrows(IllegalArgumentException.class, () -> Hkdf.expand(new byte[32], new byte[0], 8161));
+        assertThrows(IllegalStateException.class, () -> Hkdf.expand(new byte[32], new byte[0], 8161));
     }
 }
