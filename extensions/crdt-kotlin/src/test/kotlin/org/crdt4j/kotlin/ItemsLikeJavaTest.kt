@@ -50,6 +50,8 @@ class ItemsLikeJavaTest {
 
     /** One change in both languages. */
     private class Change(val text: String, val inKotlin: Items<Task, Int>.() -> Any, val inJava: RecordList<Task>.() -> Any) {
+        fun applyTo(items: Items<Task, Int>): Any = items.inKotlin()
+
         fun inJava(document: ReplicatedDocument): Any {
             lateinit var result: Any
             document.update(Consumer { it: Document -> result = it.at("tasks").records(Task::class.java, "id").inJava() })
@@ -134,7 +136,7 @@ class ItemsLikeJavaTest {
         )
         for ((plan, items) in models) {
             val java = costs(plan) { document, change -> change.inJava(document) }
-            val kotlin = costs(plan) { document, change -> change.inKotlin(items(document)) }
+            val kotlin = costs(plan) { document, change -> change.applyTo(items(document)) }
 
             assertEquals(emptyMap<String, Long>(), kotlin.filter { (name, bytes) -> bytes > 3 * java.getValue(name) }, "Java: $java")
         }
