@@ -107,7 +107,17 @@ final class Methods {
             if (failure instanceof InvocationTargetException && failure.getCause() instanceof RuntimeException thrown) {
                 throw thrown;
             }
+            // If the method itself passes null to reflection, the JDK reports that as a wrong argument of this call.
+            if (failure.getCause() instanceof NullPointerException thrown && hasPassed(thrown, method)) {
+                throw thrown;
+            }
             throw new AssertionError("The call of " + method + " has failed.", failure);
         }
+    }
+
+    private static boolean hasPassed(Throwable thrown, Method method) {
+        return Stream.of(thrown.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().equals(Methods.class.getName()))
+                .anyMatch(frame -> frame.getMethodName().equals(method.getName()));
     }
 }
