@@ -24,7 +24,7 @@ const modules = [...pom.split('</modules>')[0].matchAll(/<module>(.*?)</g)].map(
 // Maven compiles nothing here. It copies the dependencies, and the sources with each @InternalApi hidden.
 run('mvn', '-B', '-q', '-pl', modules.join(), '-Dquickly', '-Dbuild.folder=target/for-site', '-Dmaven.main.skip',
   '-Dmaven.javadoc.skip=false', '-DincludeScope=compile', '-DexcludeGroupIds=org.crdt4j', '-T1',
-  `-DoutputDirectory=${target}/jars`, 'prepare-package', 'org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies');
+  `-DoutputDirectory=${target}/jars`, 'prepare-package', 'org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies');
 
 const groups = [];
 const overviews = [];
@@ -49,9 +49,10 @@ run(process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/javadoc` : 'javadoc', 
   '-header', '<a href="{@docRoot}/../docs/index.html">Manual</a>', '-sourcepath', `${target}/sources`,
   '-classpath', filesBelow(`${target}/jars`, '.jar').map(jar => `${target}/jars/${jar}`).join(path.delimiter), ...groups);
 
-// The style sheet of JDK 17 and 21 imports a font that Javadoc does not write.
-const style = `${api}/stylesheet.css`;
-if (fs.existsSync(style)) write(style, read(style).replace(/@import url\('resources\/fonts\/dejavu.css'\);/, ''));
-// JDK 17 gives the section of the constants another anchor than its own link names.
-const constants = `${api}/constant-values.html`;
-write(constants, read(constants).replace(/ id="[\w.]+"(>\s*<h2 title="([\w.]+)")/g, ' id="$2"$1'));
+// Javadoc links each use of a type parameter, but writes no anchor for that of a record without a @param.
+for (const page of filesBelow(api, '.html').map(file => `${api}/${file}`)) {
+  const html = read(page);
+  const linked = new Set([...html.matchAll(/href="#(type-param-\w+)"/g)].map(([, id]) => id));
+  const anchors = [...linked].filter(id => !html.includes(` id="${id}"`)).map(id => `<span id="${id}"></span>`);
+  if (anchors.length > 0) write(page, html.replace('<div class="type-signature">', `$&${anchors.join('')}`));
+}
