@@ -46,7 +46,7 @@ of this page.</p>${overviews.join('')}</body></html>`);
 run(process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/javadoc` : 'javadoc', '-J-XX:+UseSerialGC', '-J-XX:TieredStopAtLevel=1',
   '-quiet', '-notimestamp', '-encoding', 'UTF-8', '-Xdoclint:reference', '--release', '25', '-d', api,
   '-windowtitle', title, '-doctitle', title, '-overview', `${target}/overview.html`,
-  '-header', '<a href="{@docRoot}/../docs/index.html">Manual</a>', '-sourcepath', `${target}/sources`,
+  '-header', '<a href="{@docRoot}/../docs/index.html" style="color: white">Manual</a>', '-sourcepath', `${target}/sources`,
   '-classpath', filesBelow(`${target}/jars`, '.jar').map(jar => `${target}/jars/${jar}`).join(path.delimiter), ...groups);
 
 // Javadoc links each use of a type parameter, but writes no anchor for that of a record without a @param.
