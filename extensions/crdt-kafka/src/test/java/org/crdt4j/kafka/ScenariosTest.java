@@ -3,9 +3,11 @@ package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
 import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,7 +114,7 @@ final class ScenariosTest {
 
     /* The first instance reads nothing more, so it learns of its successor only while it closes. */
     @Test
-    void nameUsedTwice_whileTheFirstOneCloses_itsLossIsOnlyInTheLog() throws Exception {
+    void nameUsedTwice_whileTheFirstOneCloses_closeReportsItsLoss() throws Exception {
         String name = SharedBroker.name();
         KafkaObjectsBuilder builder = SharedBroker.builder(name).instance("a").shards(1);
         KafkaObjects first = builder.open();
@@ -124,7 +126,9 @@ final class ScenariosTest {
                 shutdown.write(10);
                 shutdown.begin();
             }
-            assertFalse(shutdown.reportsLoss());
+            Throwable failure = assertThrows(ExecutionException.class, shutdown::reportsLoss)
+                    .getCause();
+            assertEquals(KafkaObjectsException.Reason.DISPLACED, ((KafkaObjectsException) failure).reason());
             assertFalse(log.lines().isEmpty());
         }
         try (KafkaObjects fresh = builder.open()) {
