@@ -117,7 +117,6 @@ final class Methods {
 
     private static boolean hasPassed(Throwable thrown, Method method) {
         return Stream.of(thrown.getStackTrace())
-                .takeWhile(frame -> !frame.getClassName().equals(Methods.class.getName()))
                 .anyMatch(frame -> frame.getMethodName().equals(method.getName()));
     }
 }
