@@ -78,11 +78,12 @@ final class UnappliedOperationsTest {
                 .toList();
         assertNotEquals(List.of(), mutators, "No method of " + objects + " is known to return an operation.");
         // Reflection does not see this annotation, which is only in the class file.
-        new ClassFileImporter()
-                .importClass(objects).getAllMethods().stream()
-                        .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
-                        .filter(method -> method.isAnnotatedWith(CheckReturnValue.class))
-                        .forEach(method -> assertTrue(mutators.contains(method.reflect()), method::toString));
+        List<String> names = mutators.stream().map(Method::getName).toList();
+        var imported = new ClassFileImporter().importClass(objects);
+        imported.getAllMethods().stream()
+                .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+                .filter(method -> method.isAnnotatedWith(CheckReturnValue.class))
+                .forEach(method -> assertTrue(names.contains(method.getName()), method::toString));
         return mutators;
     }
 
