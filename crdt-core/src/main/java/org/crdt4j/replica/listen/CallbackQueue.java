@@ -40,8 +40,10 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     final List<CallbackQueue> alone = List.of(this);
 
     final ReentrantLock lock = new RetryingLock();
-    private final Condition moved = lock.newCondition();
     private final BooleanSupplier isDurable;
+
+    /* null until a thread waits, which never happens in most queues; guarded by the lock */
+    private @Nullable Condition moved;
 
     /* The thread that is making the calls. Read without a lock: a thread checks whether it is itself, or takes it as a hint. */
     private @Nullable Thread calling;
@@ -217,16 +219,30 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
         countWaiting(1);
         try {
             while (size() > ROOM && !late && !isMerging() && left > 0) {
-                left = moved.awaitNanos(left);
+                left = moved().awaitNanos(left);
             }
             if (left <= 0) {
                 late = true;
-                moved.signalAll();
+                wakeWaiters();
             }
         } catch (InterruptedException interruption) {
             Thread.currentThread().interrupt(); // the change is already made, so this is left to the caller
         } finally {
             countWaiting(-1);
+        }
+    }
+
+    private Condition moved() {
+        if (moved == null) {
+            moved = lock.newCondition();
+        }
+        return moved;
+    }
+
+    /* This allocates nothing, since it also ends a delivery after a lack of heap. */
+    private void wakeWaiters() {
+        if (moved != null) {
+            moved.signalAll();
         }
     }
 
@@ -343,7 +359,7 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
             long own = added;
             /* a call is taken only after the previous one was made */
             while (!isCalling() && (delivering ? taken <= own : taken < own) && left > 0) {
-                left = moved.awaitNanos(left);
+                left = moved().awaitNanos(left);
             }
             return left > 0;
         } finally {
@@ -395,7 +411,7 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
         if (waiting > 0 && size() <= ROOM) {
             lock.lock();
             try {
-                moved.signalAll();
+                wakeWaiters();
             } finally {
                 lock.unlock();
             }
@@ -410,7 +426,7 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
             late = false;
         }
         if (waiting > 0) {
-            moved.signalAll();
+            wakeWaiters();
         }
         stopped();
     }

@@ -65,7 +65,7 @@ public final class Sinks<T> {
     public void tell(T item) {
         for (Sink<T> sink : sinks) {
             if (sink.callbacks.isFull()) {
-                calls.dropped.incrementAndGet();
+                calls.countDropped();
             } else if (!sink.isPaused.getAsBoolean()) {
                 sink.callbacks.add(sink.recipient.call(item));
             }
