@@ -26,6 +26,12 @@ export const MOVED_SECTIONS = {
     'from-100': 'docs/reference/compatibility.html#from-earlier-releases',
     'from-older-releases': 'docs/reference/compatibility.html#from-earlier-releases',
   },
+  'docs/guide/replica-ids.html': {
+    'operation-based-objects': 'docs/guide/operations.html#without-a-replica',
+  },
+  'docs/extensions/devices/limits.html': {
+    'downloads': 'docs/extensions/devices/limits.html#limits',
+  },
   'docs/extensions/yjs/documents.html': {
     'in-a-transaction': 'docs/guide/operations.html#in-a-transaction',
   },
