@@ -29,6 +29,9 @@ export const MOVED_SECTIONS = {
   'docs/guide/replica-ids.html': {
     'operation-based-objects': 'docs/guide/operations.html#without-a-replica',
   },
+  'docs/internals/design/deadlines.html': {
+    'forgetting-and-the-time-to-live': 'docs/guide/expiry.html#time-to-live',
+  },
   'docs/extensions/devices/limits.html': {
     'downloads': 'docs/extensions/devices/limits.html#limits',
   },
