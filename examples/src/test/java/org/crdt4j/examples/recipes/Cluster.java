@@ -334,13 +334,26 @@ final class Cluster<J> {
         return Set.copyOf(faults);
     }
 
-    /** Returns the bytes of the largest export, which has all that a snapshot of a storage has. */
+    /**
+     * Returns the bytes of the largest export, which has all that a snapshot of a storage has. During a partition each pod has only a
+     * part of the data, so the export of both sides together counts too.
+     */
     long storedBytes(Path scratchFile) {
-        long largest = 0;
-        for (Member<J> member : members) {
-            member.replica.exportTo(scratchFile);
-            largest = Math.max(largest, scratchFile.toFile().length());
+        ReplicaBuilder builder = Replica.builder("both-sides").time(this::now).random(new Random(0));
+        try (Replica bothSides = job.configure(builder.ticker(() -> 0)).open()) {
+            long largest = 0;
+            for (Member<J> member : members) {
+                largest = Math.max(largest, exportedBytes(member.replica, scratchFile));
+                if (cutOff >= 0) {
+                    bothSides.importFrom(scratchFile);
+                }
+            }
+            return Math.max(largest, exportedBytes(bothSides, scratchFile));
         }
-        return largest;
+    }
+
+    private static long exportedBytes(Replica replica, Path file) {
+        replica.exportTo(file);
+        return file.toFile().length();
     }
 }
