@@ -178,6 +178,18 @@ class CausalCrdtTest {
     }
 
     @Test
+    void joinWithWhatTheSenderSaw_saysWhetherOneAddWasNew() {
+        AddWinsSet<String> sender = new AddWinsSet<>(surroundings(2));
+        set.add("own");
+        Causal<DotMap<String, DotSet>> add = sender.add("x");
+
+        assertTrue(set.join(add, add.context()));
+        assertFalse(set.join(add, add.context()));
+
+        assertEquals(Set.of("own", "x"), set.value());
+    }
+
+    @Test
     void join_passesOnARequestForMending_onlyWithinAReplica() {
         Probe plain = new Probe(surroundings(1));
         Probe hosted = new Probe(new Hosted(new MutableCausalContext(), false));

@@ -63,6 +63,26 @@ class KernelCrdtTest {
     }
 
     @Test
+    void statesInOneChange_areReportedOnlyByTheirResult() {
+        OpAddWinsSet<String> other = new OpAddWinsSet<>();
+        other.effect(tagged(other.add("draft"), FIRST));
+        var earlier = other.state();
+        other.effect(tagged(other.add("final"), SECOND));
+        other.effect(new Tagged<>(
+                other.remove("draft"), new Dot(A, 3), VersionVector.empty(), HybridTimestamp.of(3, 0)));
+        List<SetChange<String>> heard = new ArrayList<>();
+        set.observe(heard::add);
+
+        set.asOneChange(() -> {
+            set.join(earlier);
+            set.join(other.state());
+        });
+
+        assertEquals(Set.of("final"), set.value());
+        assertEquals(List.of(new SetChange<>(Set.of("final"), Set.<String>of())), heard);
+    }
+
+    @Test
     void valueIsThatOfTheKernel_unlessATypeSaysOtherwise() {
         Switch own = new Switch();
         assertEquals("Switch[false]", own.toString());

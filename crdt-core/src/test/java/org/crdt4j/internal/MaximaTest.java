@@ -170,6 +170,38 @@ class MaximaTest {
         }
     }
 
+    private static LiveMaxima withTens(int rows) {
+        LiveMaxima table = new LiveMaxima(Maxima.empty(1));
+        for (int row = 0; row < rows; row++) {
+            table.raise(row, 0, 0, 10);
+        }
+        return table;
+    }
+
+    @Test
+    void joinOfFewRowsIntoMany_saysWhetherACountHasGrown() {
+        LiveMaxima many = withTens(300);
+        many.snapshot();
+
+        assertFalse(many.join(Maxima.empty(1).with(7, 0, 0, 10)));
+        assertTrue(many.join(Maxima.empty(1).with(7, 0, 0, 11)));
+        assertTrue(many.join(Maxima.empty(1).with(1_000, 0, 0, 1)));
+
+        assertEquals(List.of(11L, 1L), List.of(many.get(7, 0, 0), many.get(1_000, 0, 0)));
+    }
+
+    @Test
+    void joinThatRaisesNothing_keepsTheSnapshot() {
+        for (int size : new int[] {1, 255, 256, 257, 512}) {
+            Maxima before = withTens(size).snapshot();
+            LiveMaxima mine = new LiveMaxima(before);
+
+            assertFalse(mine.join(withTens(size).snapshot()));
+
+            assertSame(before, mine.snapshot(), size + " rows");
+        }
+    }
+
     @Test
     void builder_takesRowsInAnyOrder_andNoneTwice() {
         for (List<Integer> order : List.of(List.of(1, 2, 3, 4, 5), List.of(5, 3, 4, 1, 2))) {

@@ -83,6 +83,24 @@ final class EqualElementsTest {
         assertEquals("new", labelIn(cyd.value()));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0", "500"})
+    void addThatGivesOtherContent_leavesASnapshotAsItWas(int others) {
+        AddWinsSet<Tag> cyd = at(3);
+        cyd.join(ann.add(NEW));
+        cyd.join(ann.addAll(IntStream.rangeClosed(1, others)
+                .mapToObj(id -> new Tag(id, "other"))
+                .toList()));
+        cyd.join(bob.add(OLD));
+        cyd.join(bob.remove(OLD));
+        Set<Tag> snapshot = cyd.value();
+
+        cyd.join(ann.add(NEW));
+
+        assertEquals("new", labelIn(cyd.value()));
+        assertEquals("old", labelIn(snapshot));
+    }
+
     @Test
     void addThatOvertakesTheRemoval_givesItsContent() {
         bob.join(ann.add(OLD));
