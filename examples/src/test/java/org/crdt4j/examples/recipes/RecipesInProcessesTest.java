@@ -58,6 +58,8 @@ final class RecipesInProcessesTest {
         pods.remove("c").kill();
         addresses.remove("c");
         expectEverywhere("[ann, bob]", "[bob=7, ann=5]");
+        // Reads leave out an ended lease at once, and listeners hear of it at the next tick of the node.
+        Await.until("b hears more of cem", () -> !ask("b", "heard cem").equals("[+cem]"));
         assertEquals("[+ann]", ask("b", "heard ann"));
         assertEquals("[+cem, -cem]", ask("b", "heard cem"));
 

@@ -57,9 +57,7 @@ final class OrderCommands {
                 return read(space);
             }
             case READ_WORK -> {
-                return space.sync().setAside().stream()
-                        .flatMap(work -> Orders.read(work.read()).stream())
-                        .collect(Collectors.joining(","));
+                return readWork(space);
             }
             case ANSWER_TO_ORDER -> {
                 return answers.getOrDefault(arguments.get(0), new CompletableFuture<>())
@@ -73,6 +71,22 @@ final class OrderCommands {
             default -> throw new IllegalArgumentException(command + " does not concern the orders");
         }
         return "";
+    }
+
+    /* A piece can return to its space between the list and its read. Any other failure leaves the list as it was, and is thrown. */
+    private static String readWork(Space space) {
+        while (true) {
+            List<SetAsideWork> listed = space.sync().setAside();
+            try {
+                return listed.stream()
+                        .flatMap(work -> Orders.read(work.read()).stream())
+                        .collect(Collectors.joining(","));
+            } catch (IllegalStateException failure) {
+                if (space.sync().setAside().equals(listed)) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     private void order(Space space, List<String> arguments) throws Exception {
