@@ -68,8 +68,8 @@ class KernelCrdtTest {
         other.effect(tagged(other.add("draft"), FIRST));
         var earlier = other.state();
         other.effect(tagged(other.add("final"), SECOND));
-        other.effect(new Tagged<>(
-                other.remove("draft"), new Dot(A, 3), VersionVector.empty(), HybridTimestamp.of(3, 0)));
+        other.effect(
+                new Tagged<>(other.remove("draft"), new Dot(A, 3), VersionVector.empty(), HybridTimestamp.of(3, 0)));
         List<SetChange<String>> heard = new ArrayList<>();
         set.observe(heard::add);
 
