@@ -160,9 +160,13 @@ final class SmallHeapTest {
 
     @Test
     void writerWithManyDocumentsAtOnce_isRefusedToo() throws Exception {
-        List<CompletableFuture<Void>> fillings = new ArrayList<>();
+        // A server whose memory is full loads no further document, so all are loaded before the first is filled.
         for (int index = 0; index < 12; index++) {
-            Editor writer = open("many " + index);
+            byte[] _ = open("many " + index).stateVector();
+        }
+        List<CompletableFuture<Void>> fillings = new ArrayList<>();
+        for (int index = 0; index < editors.size(); index++) {
+            Editor writer = editors.get(index);
             DenseUpdates kind = index % 2 == 0 ? DenseUpdates.EMPTY_MAPS : DenseUpdates.PASTE;
             fillings.add(CompletableFuture.runAsync(() -> fill(writer, kind), task -> new Thread(task).start()));
         }
