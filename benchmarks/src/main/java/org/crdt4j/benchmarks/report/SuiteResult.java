@@ -129,7 +129,7 @@ public final class SuiteResult {
     }
 
     private String source() {
-        return distinct(Run::machine) + "; JDK " + distinct(Run::jdk) + "; commit " + commits() + "; " + days();
+        return distinct(Run::machine) + "; JDK " + byPart(Run::jdk) + "; commit " + byPart(Run::commit) + "; " + days();
     }
 
     private String days() {
@@ -137,14 +137,15 @@ public final class SuiteResult {
         return days.size() == 1 ? days.get(0) : days.get(0) + " to " + days.get(days.size() - 1);
     }
 
-    /* Names the parts that were measured at each commit, except for the commit that has the most. */
-    private String commits() {
+    /* Names the parts that have each value of a property, except for the value that the most have. */
+    private String byPart(Function<Run, String> property) {
         Map<String, Set<String>> parts = new LinkedHashMap<>();
         for (Run run : runs) {
-            parts.computeIfAbsent(run.commit(), commit -> new LinkedHashSet<>()).add("`" + run.only() + "`");
+            parts.computeIfAbsent(property.apply(run), value -> new LinkedHashSet<>())
+                    .add("`" + run.only() + "`");
         }
         String usual = Collections.max(
-                parts.keySet(), Comparator.comparing(commit -> parts.get(commit).size()));
+                parts.keySet(), Comparator.comparing(value -> parts.get(value).size()));
         parts.remove(usual);
         return parts.isEmpty()
                 ? usual

@@ -208,6 +208,17 @@ class DocsTest {
     }
 
     @Test
+    void origin_namesThePartsThatWereMeasuredOnAnotherJdk() {
+        SuiteResult result = SuiteResult.of(part("bulk", "bulk-put", "aaa", "2026-01-02", "17"))
+                .updatedBy(part("sketch", "sketch-number", "aaa"))
+                .updatedBy(part("start", "start-add", "aaa"));
+
+        assertEquals(
+                "1 ns 1 ns 1 ns; a machine; JDK 25 (exceptions by part: 17 for `bulk`); commit aaa; 2026-01-02",
+                new PerformancePage("{{BULK_PUT}} {{SKETCH_NUMBER}} {{START_ADD}}; {{origin}}").render(result));
+    }
+
+    @Test
     void origin_namesTheFirstAndTheLastDay() {
         SuiteResult result = SuiteResult.of(part("bulk", "bulk-put", "aaa", "2026-01-03"))
                 .updatedBy(part("sketch", "sketch-number", "aaa", "2026-01-05"))
@@ -223,10 +234,14 @@ class DocsTest {
     }
 
     private static Run part(String name, String measure, String commit, String day) {
+        return part(name, measure, commit, day, "25");
+    }
+
+    private static Run part(String name, String measure, String commit, String day, String jdk) {
         Results results = ReportTest.run("""
                 [{"measure": "%s", "size": 0, "contender": "OURS", "nanoseconds": 1}]
                 """.formatted(measure)).results();
-        return new Run(Section.Kind.PAGE, "full", Run.METHOD, name, commit, day, "a machine", "25", List.of(), results);
+        return new Run(Section.Kind.PAGE, "full", Run.METHOD, name, commit, day, "a machine", jdk, List.of(), results);
     }
 
     @Test
