@@ -66,9 +66,7 @@ final class EqualElementsTest {
         assertEquals("old", labelIn(snapshot));
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, false", "0, true", "20, false", "20, true"})
-    void addThatReplacesTheLastOfTwoConcurrentOnes_givesItsContent(int others, boolean asState) {
+    private AddWinsSet<Tag> afterARemovedConcurrentAdd(int others) {
         AddWinsSet<Tag> cyd = at(3);
         cyd.join(ann.add(NEW));
         cyd.join(ann.addAll(IntStream.rangeClosed(1, others)
@@ -76,6 +74,13 @@ final class EqualElementsTest {
                 .toList()));
         cyd.join(bob.add(OLD));
         cyd.join(bob.remove(OLD));
+        return cyd;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "0, true", "20, false", "20, true"})
+    void addThatReplacesTheLastOfTwoConcurrentOnes_givesItsContent(int others, boolean asState) {
+        AddWinsSet<Tag> cyd = afterARemovedConcurrentAdd(others);
 
         Causal<DotMap<Tag, DotSet>> again = ann.add(NEW);
         cyd.join(asState ? ann.state() : again);
@@ -86,13 +91,7 @@ final class EqualElementsTest {
     @ParameterizedTest
     @CsvSource({"0", "500"})
     void addThatGivesOtherContent_leavesASnapshotAsItWas(int others) {
-        AddWinsSet<Tag> cyd = at(3);
-        cyd.join(ann.add(NEW));
-        cyd.join(ann.addAll(IntStream.rangeClosed(1, others)
-                .mapToObj(id -> new Tag(id, "other"))
-                .toList()));
-        cyd.join(bob.add(OLD));
-        cyd.join(bob.remove(OLD));
+        AddWinsSet<Tag> cyd = afterARemovedConcurrentAdd(others);
         Set<Tag> snapshot = cyd.value();
 
         cyd.join(ann.add(NEW));
