@@ -60,7 +60,9 @@ final class SampleNames {
                                 + "' were written with another together(...), so their objects would read as empty: '"
                                 + name + "' is stored in shard " + shard
                                 + ", and this function throws for that name or puts it elsewhere."
-                                + " Go back to the earlier function. To change it, copy the objects to new topics with copyTo");
+                                + " Go back to the earlier function. To change it, copy the objects to new topics"
+                                + " with copyTo, and take a number of shards that is no multiple of "
+                                + layout.shards());
             }
         });
     }
