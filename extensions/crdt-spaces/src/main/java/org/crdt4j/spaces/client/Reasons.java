@@ -25,7 +25,7 @@ final class Reasons {
     static final SyncReason DELETED = new SyncReason(Kind.DELETED, "it was deleted");
     static final SyncReason RESTORED = new SyncReason(Kind.RESTORED, "the database of the server was restored");
     static final SyncReason RESET = new SyncReason(Kind.RESET, "it was reset");
-    static final SyncReason LEFT = new SyncReason(Kind.RESET, "it was left");
+    static final SyncReason LEFT = new SyncReason(Kind.RESET, "it was deleted from the device");
     static final SyncReason DROPPED_BY_ANOTHER =
             new SyncReason(Kind.RESET, "another program has removed it from the device");
     static final SyncReason OTHER_PROGRAM =
@@ -40,8 +40,9 @@ final class Reasons {
             new SyncReason(Kind.NO_ACCESS, "changes that were set aside cannot be sent yet");
     static final SyncReason CANNOT_RETURN =
             new SyncReason(Kind.OTHER, "changes that were set aside build on something that the server does not have");
-    static final SyncReason TOO_MANY_SPACES =
-            new SyncReason(Kind.LIMIT, "the client has more spaces than the server allows: leave some");
+    static final SyncReason TOO_MANY_SPACES = new SyncReason(
+            Kind.LIMIT,
+            "the client has more spaces than the server allows: call deleteFromDevice() for synchronised ones");
 
     /* The beginnings of the sentences with which servers before 2.0.0 say goodbye or refuse an upload. */
     private static final Map<String, Kind> SENTENCES = Map.of(
