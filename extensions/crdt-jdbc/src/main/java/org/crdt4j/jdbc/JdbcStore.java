@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * and keeps to it whatever the search path of a later connection is. {@link #inSchema} names the schema instead.
  *
  * <p>After restoring a backup, run {@code delete from crdt_identity} before any process connects. Otherwise a device may have to return to
- * the copy of its server.
+ * the copy of its server, or can differ from it unnoticed.
  *
  * <p>If the log says that the store cannot listen, or receives no notifications, check that the second source of {@link #of(DataSource,
  * DataSource)} can log in, and leads to the same database as the pool. If it says that the queue of notifications is half full, end the

@@ -232,7 +232,10 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             return this;
         }
 
-        /** Sets how many spaces a connection may synchronise, 20,000 by default. Further ones stay offline. Empty and deleted spaces do not count. */
+        /**
+         * Sets how many spaces with content a connection may synchronise, 20,000 by default. Further ones stay offline.
+         * With its empty and deleted spaces, a connection may have 20,000 more.
+         */
         public Builder<U> maxSpaces(int spaces) {
             maxSpaces = Spaces.checkLimit(spaces);
             return this;

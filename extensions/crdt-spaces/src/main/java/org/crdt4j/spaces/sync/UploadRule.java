@@ -42,8 +42,10 @@ import java.util.List;
  *   <li>The changes follow a stored write that is dated more than a minute ahead of the server's clock.
  * </ul>
  *
- * <p>If the rule accepts the combined effect, the server stores only that, and no value that a later change of the upload has
- * replaced. A check costs what the upload changes and what the rule reads. After a refusal, the device reads its log of the space and
+ * <p>If the rule accepts the combined effect, no listener hears a value that a later change of the upload has replaced or removed. Most
+ * types do not store it either, but an operation-based object stores and sends each operation, and some types keep what was removed.
+ *
+ * <p>A check costs what the upload changes and what the rule reads. After a refusal, the device reads its log of the space and
  * rebuilds the objects with unsent changes, so many refusals among thousands of such changes can take seconds.
  *
  * @param <U> the application's class for a user
