@@ -23,7 +23,7 @@ public final class ReplicatedGrowOnlyCounter extends CounterHandle {
     /**
      * Adds a number.
      *
-     * @param amount the number of rights, 0 or more
+     * @param amount the number to add, 0 or more
      * @throws IllegalArgumentException if the amount is negative
      * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */

@@ -14,7 +14,7 @@ import org.crdt4j.map.MultiMap;
  * A handle of a map from keys to sets of values, in which a put wins against a concurrent remove. Thread-safe. See {@link MultiMap}.
  *
  * @param <K> the keys; they must be of a class that the codec knows, and equal to their decoded copies
- * @param <V> the values; they must be of a class that the codec knows
+ * @param <V> the values; they must be of a class that the codec knows, and equal to their decoded copies
  */
 public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChange<V>> {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The gossip node, which keeps a replica in sync with others over sockets. It is the only package of this module with threads and a clock.
+ * The gossip node, which keeps a replica in sync with others over sockets.
  *
  * <!-- snippet: gossip -->
  * <pre>{@code
@@ -18,7 +18,7 @@
  * <p>A {@link org.crdt4j.net.node.GossipNode} finds the other nodes through its seeds, pushes changes to them at once, and regularly
  * compares with them, so that lost changes are detected. {@link org.crdt4j.net.node.GossipNode#members()} returns the members of the
  * cluster, {@link org.crdt4j.net.node.GossipNode#stats()} what was sent and refused. Without TLS or a shared secret it listens on the
- * loopback interface only.
+ * loopback interface only, unless you call {@code insecure()}.
  *
  * <p>The reasons for the design are in docs/internals/design/network.md.
  */
