@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.crdt4j.replica.journal.Journal;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ final class AttachedNodes {
 
     /* the node that has stopped last, while no other one runs */
     private @Nullable AttachedNode ended;
+
+    /* what ends each node that may still hand changes over, also one that has begun to stop */
+    private List<Runnable> endings = List.of();
 
     /** Adds a node, and returns the one that had stopped last, if none was running. */
     @Nullable
@@ -29,6 +33,19 @@ final class AttachedNodes {
         if (running.remove(node) && running.isEmpty()) {
             ended = last;
         }
+    }
+
+    void addEnding(Runnable ending) {
+        endings = Stream.concat(endings.stream(), Stream.of(ending)).toList();
+    }
+
+    void removeEnding(@Nullable Runnable ending) {
+        endings = endings.stream().filter(other -> !other.equals(ending)).toList();
+    }
+
+    /** Returns what the replica has to run before it closes. The list never changes, so it can be used without the lock. */
+    List<Runnable> endings() {
+        return endings;
     }
 
     /** Whether changes are refused, because they would be lost for certain. */

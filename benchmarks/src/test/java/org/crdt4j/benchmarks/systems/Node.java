@@ -103,7 +103,6 @@ final class Node implements Site {
     void kill() {
         cutOff();
         replica.close();
-        gossip.close();
     }
 
     boolean isRunning() {

@@ -36,8 +36,7 @@ final class ChangesAfterStopTest {
 
     @AfterEach
     void closeAll() {
-        nodes.forEach(node -> node.replica().close()); // so that no node waits for another
-        nodes.forEach(GossipNode::close);
+        nodes.forEach(node -> node.replica().close());
     }
 
     private GossipNode.Builder builder(Replica replica) {

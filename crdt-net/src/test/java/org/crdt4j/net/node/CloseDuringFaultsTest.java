@@ -14,6 +14,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,13 +23,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class CloseDuringFaultsTest {
+    private static final NodeTimers HASTY = LiveNodes.PATIENT.withClose(Duration.ofMillis(200));
+
     private final InMemoryNetwork network = new InMemoryNetwork(new Random(1));
     private final List<GossipNode> nodes = new ArrayList<>();
 
     @AfterEach
     void closeAll() {
-        nodes.forEach(node -> node.replica().close()); // so that no node waits for another
-        nodes.forEach(GossipNode::close);
+        nodes.forEach(node -> node.replica().close());
     }
 
     private GossipNode start(String name, NodeTimers timers, GossipNode... seeds) {
@@ -52,7 +54,11 @@ final class CloseDuringFaultsTest {
 
     /* Returns when the call waits or has ended. */
     private static void beginToStop(GossipNode node, boolean forGood) {
-        Thread thread = new Thread(forGood ? node::leave : node::close);
+        begin(forGood ? node::leave : node::close);
+    }
+
+    private static void begin(Runnable stop) {
+        Thread thread = new Thread(stop);
         thread.start();
         Await.until("the node stops", () -> thread.getState() == Thread.State.TIMED_WAITING || !thread.isAlive());
     }
@@ -67,8 +73,8 @@ final class CloseDuringFaultsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void partitionThatOutlastsTheLimit_isReported(boolean forGood) {
-        GossipNode peer = start("peer", LiveNodes.PATIENT);
-        GossipNode node = start("node", LiveNodes.PATIENT.withClose(Duration.ofMillis(200)), peer);
+        GossipNode peer = start("peer", HASTY);
+        GossipNode node = start("node", HASTY, peer);
         writeAround(() -> network.cutOff(node.address()), node);
         beginToStop(node, forGood);
         assertHandedOverOrReported(node, peer);
@@ -78,7 +84,7 @@ final class CloseDuringFaultsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void partitionThatEndsDuringTheWait_losesNothingSilently(boolean forGood) {
-        GossipNode peer = start("peer", LiveNodes.PATIENT);
+        GossipNode peer = start("peer", HASTY);
         GossipNode node = start("node", LiveNodes.PATIENT, peer);
         writeAround(() -> network.cutOff(node.address()), node);
         beginToStop(node, forGood);
@@ -86,14 +92,24 @@ final class CloseDuringFaultsTest {
         assertHandedOverOrReported(node, peer);
     }
 
+    @Test
+    void replicaThatIsClosedDuringAPartition_losesNothingSilently() {
+        GossipNode peer = start("peer", HASTY);
+        GossipNode node = start("node", LiveNodes.PATIENT, peer);
+        writeAround(() -> network.cutOff(node.address()), node);
+        begin(node.replica()::close);
+        network.healAll();
+        assertHandedOverOrReported(node, peer);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void peerThatIsKilledAndReplacedDuringTheWait_losesNothingSilently(boolean forGood) {
-        GossipNode peer = start("peer", LiveNodes.PATIENT);
+        GossipNode peer = start("peer", HASTY);
         GossipNode node = start("node", LiveNodes.PATIENT, peer);
         writeAround(() -> network.cutOff(peer.address()), node);
         peer.replica().close();
         beginToStop(node, forGood);
-        assertHandedOverOrReported(node, start("successor", LiveNodes.PATIENT, node));
+        assertHandedOverOrReported(node, start("successor", HASTY, node));
     }
 }

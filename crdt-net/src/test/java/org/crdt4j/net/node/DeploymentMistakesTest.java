@@ -139,15 +139,6 @@ final class DeploymentMistakesTest {
     }
 
     @Test
-    void replicaThatIsClosedJustBeforeItsNode_isNamedOnce() throws InterruptedException {
-        GossipNode node = ready(node(Replica.builder("eu")));
-        node.replica().counter("sold").increment();
-        node.replica().close();
-        node.leave();
-        assertEquals(1, log.with("eu: ", "End the node before the replica").size(), log::toString);
-    }
-
-    @Test
     void nodeWhoseOnlySeedIsItself_saysThatItHasNoDataAndNoPeer() throws InterruptedException {
         AtomicLong skipped = new AtomicLong();
         ready(node(Replica.builder("eu"))

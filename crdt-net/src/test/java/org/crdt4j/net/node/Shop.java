@@ -92,8 +92,7 @@ final class Shop implements AutoCloseable {
         void kill() {
             node.links().cutAll();
             threads.shutdownNow();
-            replica.close();
-            node.close();
+            replica.close(); // the node reaches no peer, so it hands nothing over
         }
     }
 

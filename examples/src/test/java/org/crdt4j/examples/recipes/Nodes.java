@@ -57,8 +57,6 @@ final class Nodes implements AutoCloseable {
 
     @Override
     public void close() {
-        // A node whose replica is closed waits for no peer, so the last one ends at once.
         nodes.forEach(node -> node.replica().close());
-        nodes.forEach(GossipNode::close);
     }
 }
