@@ -88,7 +88,7 @@ final class Catalogue {
                     "replica.storage.failed",
                     GAUGE,
                     "storages",
-                    "1 if the storage has failed, so that the replica refuses everything until it is opened again",
+                    "1 if the storage has failed, so that the replica refuses changes until it is opened again",
                     stats -> stats.hasStorageFailed() ? 1 : 0),
             of("replica.listener.failures", COUNTER, TIMES, "listeners that threw", ReplicaStats::listenerFailures),
             of(
