@@ -19,7 +19,7 @@ public abstract sealed class CounterHandle extends Handle<Long, ValueChange<BigI
      * @throws ArithmeticException if it does not fit into a {@code long}; then use {@link #bigValue}
      */
     public final long value() {
-        return lookUpValue();
+        return lookUpImmutableValue();
     }
 
     /**

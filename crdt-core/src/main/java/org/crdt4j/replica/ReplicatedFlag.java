@@ -30,7 +30,7 @@ public final class ReplicatedFlag extends Handle<Boolean, ValueChange<Boolean>> 
      * @return whether it is; it is initially off
      */
     public boolean isEnabled() {
-        return lookUpValue();
+        return lookUpImmutableValue();
     }
 
     /** Turns the flag on. */

@@ -20,7 +20,7 @@ public final class ReplicatedGrowOnlyFlag extends Handle<Boolean, ValueChange<Bo
      * @return whether it is; it is initially off
      */
     public boolean isEnabled() {
-        return lookUpValue();
+        return lookUpImmutableValue();
     }
 
     /** Turns the flag on permanently. */
