@@ -105,6 +105,26 @@ final class ReplicaClosedFirstTest {
     }
 
     @Test
+    void changesDuringTheWait_areRefused_alsoBesideANodeThatOnlyCloses() throws InterruptedException {
+        GossipNode node = join(shop);
+        blockPeer();
+        shop.set("orders").add("tea");
+        Thread stopping = begin(node::close);
+        Thread closing = begin(shop::close);
+
+        assertThrows(IllegalStateException.class, () -> shop.set("orders").add("rice"));
+        assertThrows(
+                IllegalStateException.class,
+                () -> shop.update(tx -> tx.set("orders").add("rice")));
+
+        release.complete(true);
+        closing.join();
+        stopping.join();
+        assertEquals(0, node.unconfirmedAtClose());
+        assertPeerHas("milk", "tea");
+    }
+
+    @Test
     void replicaWithoutAStorage_passesItsIdOn() {
         join(shop);
         ReplicaId id = shop.id();
