@@ -226,7 +226,7 @@ class ReplicaTest {
         byte[] digest = us.digest();
         DuplicateReplicaException refusal =
                 assertThrows(DuplicateReplicaException.class, () -> impostor.receive(digest));
-        assertTrue(refusal.getMessage().contains("incarnation"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("steps after a restore"), refusal.getMessage());
         us.deltasSince(VersionVector.empty())
                 .forEach(delta -> assertThrows(DuplicateReplicaException.class, () -> impostor.receive(delta)));
         assertEquals(Set.of("sold"), impostor.names());

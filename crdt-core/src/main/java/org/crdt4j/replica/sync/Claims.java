@@ -62,8 +62,7 @@ final class Claims {
             throw new DuplicateReplicaException("a peer knows event " + event + " of replica " + identity.id()
                     + ", which has made only " + identity.lastEvent()
                     + ": another process acts under this identity, or this replica lost its state. Stop one of"
-                    + " them, and open this replica under a new incarnation:"
-                    + " Replica.builder(...).id(id.nextIncarnation()). If its storage was restored and it has"
+                    + " them, and follow the steps after a restore in the manual. If its storage was restored and it has"
                     + " written since, read what it has written, start it with an empty storage, and write that again");
         }
     }
