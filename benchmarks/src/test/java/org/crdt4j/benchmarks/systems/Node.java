@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ClockWitness;
 import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.net.node.NodeTimers;
 import org.crdt4j.net.storage.Durability;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.net.transport.InMemoryNetwork;
@@ -92,6 +93,7 @@ final class Node implements Site {
                 .seeds("127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3")
                 .interval(Duration.ofMillis(100), Duration.ofMillis(200))
                 .reconnect(Duration.ofMillis(10), Duration.ofMillis(50))
+                .timers(NodeTimers.standard().withClose(Duration.ofMillis(1))) // a killed node waits for no peer
                 .start();
     }
 
