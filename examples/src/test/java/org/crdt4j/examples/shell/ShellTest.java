@@ -307,6 +307,12 @@ class ShellTest {
             assertTrue(complaint("reclaim " + identity).contains("is a live member"));
             assertThrows(IllegalStateException.class, () -> node.retire(identity));
 
+            // A replica that has stopped hands no rights over.
+            assertThrows(
+                    OutOfMemoryError.class,
+                    () -> pod.document("report").update(_ -> {
+                        throw new OutOfMemoryError("Java heap space");
+                    }));
             pod.close();
             while (node.members().stream()
                             .filter(member -> member.state().isPresent())
