@@ -396,11 +396,11 @@ final class ConfirmTest {
     void peerWhoseReplicaIsClosed_isNotWaitedFor() {
         GossipNode eu = start(GossipNode.builder(Replica.builder("eu").open())
                 .timers(LiveNodes.PATIENT.withClose(Duration.ofDays(1))));
-        GossipNode us = start("us");
+        GossipNode us = start("us", new InMemoryStorage()); // it hands no ID over, which would add changes at eu
         eu.confirm(1, LONG).join();
         us.replica().close();
         order(eu, "milk");
         eu.close();
-        assertTrue(eu.unconfirmedAtClose() >= 1); // it has also made changes to take over the ID of its peer
+        assertEquals(1, eu.unconfirmedAtClose());
     }
 }
