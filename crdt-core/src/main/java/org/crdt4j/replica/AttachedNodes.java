@@ -18,6 +18,8 @@ final class AttachedNodes {
     /* what ends each node that may still hand changes over, also one that has begun to stop */
     private List<Runnable> endings = List.of();
 
+    private boolean areEndedByClose;
+
     /** Adds a node, and returns the one that had stopped last, if none was running. */
     @Nullable
     AttachedNode add(AttachedNode node) {
@@ -43,17 +45,26 @@ final class AttachedNodes {
         endings = endings.stream().filter(other -> !other.equals(ending)).toList();
     }
 
-    /** Returns what the replica has to run before it closes. The list never changes, so it can be used without the lock. */
-    List<Runnable> endings() {
+    /**
+     * Returns what the replica has to run before it closes. The list never changes, so it can be used without the lock. If it is empty,
+     * nothing is refused yet, so that such a replica closes in one step for all calls.
+     */
+    List<Runnable> beginClose() {
+        areEndedByClose |= !endings.isEmpty();
         return endings;
+    }
+
+    /** Whether the replica has begun to end its nodes in order to close. */
+    boolean areEndedByClose() {
+        return areEndedByClose;
     }
 
     /** Whether changes are refused, because they would be lost for certain. */
     boolean refuseChanges() {
-        return ended != null && ended.refusesChanges();
+        return areEndedByClose || (ended != null && ended.refusesChanges());
     }
 
-    /** Throws an {@link IllegalStateException} if changes are refused. */
+    /** Throws an {@link IllegalStateException} if changes are refused because the last node has left. */
     void checkWritable() {
         if (ended != null && ended.refusesChanges()) {
             throw ended.refusal();

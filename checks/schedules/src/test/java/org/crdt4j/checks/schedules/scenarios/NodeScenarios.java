@@ -5,9 +5,11 @@ import static org.crdt4j.checks.schedules.control.Scenario.pick;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
@@ -114,6 +116,38 @@ final class NodeScenarios {
                             staying.stats();
                             staying.members();
                         });
+            }
+        });
+    }
+
+    /** A replica closes beside a writer, and perhaps beside the end of its node. The peer then has exactly the writes that have returned. */
+    static Plan replicaClosesFirst(Random random) {
+        boolean leaves = random.nextBoolean();
+        return new Plan("leaves=" + leaves, threads -> {
+            InMemoryNetwork network = new InMemoryNetwork(new Random(1));
+            Replica b = Replica.builder("b").open();
+            try (b;
+                    Replica a = Replica.builder("a").open();
+                    GossipNode staying = start(network, a);
+                    GossipNode stopping = start(network, b, staying.address().toString())) {
+                assertTrue(
+                        stopping.awaitData(Replicas.LIMIT) && staying.awaitPeers(1, Replicas.LIMIT),
+                        "the nodes are not linked");
+                Set<Integer> returned = new HashSet<>();
+                Runnable end = leaves ? stopping::leave : b::close;
+                threads.together(b::close, end::run, () -> {
+                    try {
+                        b.set("s").add(1);
+                        returned.add(1);
+                        b.update(tx -> tx.set("s").add(2));
+                        returned.add(2);
+                    } catch (IllegalStateException refusal) {
+                        assertTrue(refusal.getMessage().matches(".*(is closed|is leaving).*"), refusal.toString());
+                    }
+                });
+                assertTrue(stopping.isClosed(), "the node still runs");
+                assertEquals(returned, b.set("s").value(), "in memory");
+                assertEquals(returned, a.set("s").value(), "at the peer");
             }
         });
     }

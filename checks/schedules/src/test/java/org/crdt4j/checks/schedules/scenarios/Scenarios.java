@@ -29,12 +29,14 @@ public final class Scenarios {
         all.put("await", new Scenario(16, CallbackScenarios::await));
         all.put("rights", new Scenario(12, CallbackScenarios::rights));
         all.put("close", new Scenario(16, StorageScenarios::close));
+        all.put("refusals", new Scenario(6, StorageScenarios::refusals));
         all.put("export", new Scenario(20, StorageScenarios::export));
         all.put("durable", new Scenario(12, StorageScenarios::durable));
         all.put("values", new Scenario(30, new PlainObjects(PlainObjects.Use.VALUES)));
         all.put("forks", new Scenario(30, new PlainObjects(PlainObjects.Use.FORKS)));
         all.put("nodeJoins", new Scenario(4, NodeScenarios::joins));
         all.put("nodeStops", new Scenario(4, NodeScenarios::stops));
+        all.put("replicaClosesFirst", new Scenario(4, NodeScenarios::replicaClosesFirst));
         all.put("space", new Scenario(8, SpaceScenarios::twoProcesses));
         all.put("spaceCloses", new Scenario(6, SpaceScenarios::closes));
         all.put("device", new Scenario(4, SpaceScenarios::device));

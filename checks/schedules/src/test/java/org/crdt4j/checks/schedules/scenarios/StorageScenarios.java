@@ -3,6 +3,7 @@ package org.crdt4j.checks.schedules.scenarios;
 
 import static org.crdt4j.checks.schedules.control.Scenario.pick;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.crdt4j.net.storage.RecordingDisk;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedSet;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.set.AddWinsSet;
 
@@ -75,6 +77,26 @@ final class StorageScenarios {
                     returned,
                     Replicas.builder(1).storage(storage).open().set("s").value(),
                     "stored");
+        });
+    }
+
+    /** A replica without a node closes in one step: after it has refused a write, it also refuses a listener and a message. */
+    static Plan refusals(Random random) {
+        boolean listens = random.nextBoolean();
+        byte[] push =
+                Replicas.pushes(Replicas.open(2), peer -> peer.set("s").add(2)).getFirst();
+        return new Plan("listens=" + listens, threads -> {
+            Replica replica = Replicas.open(1);
+            ReplicatedSet<Integer> set = replica.set("s");
+            threads.together(replica::close, () -> {
+                try {
+                    set.add(1);
+                } catch (IllegalStateException _) {
+                    assertThrows(
+                            IllegalStateException.class,
+                            listens ? () -> set.onChange(_ -> {}) : () -> replica.receive(push));
+                }
+            });
         });
     }
 
