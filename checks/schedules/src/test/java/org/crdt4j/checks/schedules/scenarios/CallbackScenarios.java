@@ -24,6 +24,7 @@ import org.crdt4j.checks.schedules.control.Scenario.Plan;
 import org.crdt4j.checks.schedules.control.Scheduler.Task;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.error.InsufficientRightsException;
+import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
@@ -83,6 +84,28 @@ final class CallbackScenarios {
                 pool.shutdown();
             }
             assertEquals(0L, replica.stats().listenerFailures(), "failures");
+        });
+    }
+
+    /** A listener that is added beside the first read of a deleted object hears the next change. That read creates the live object. */
+    static Plan firstListener(Random random) {
+        boolean byPrefix = random.nextBoolean();
+        return new Plan("prefix=" + byPrefix, threads -> {
+            try (Replica replica = Replicas.open(1)) {
+                var set = replica.operations("s", OpAddWinsSet.<Integer>type());
+                set.update(live -> live.add(1));
+                set.delete();
+                AtomicInteger calls = new AtomicInteger();
+                threads.together(set::value, () -> {
+                    if (byPrefix) {
+                        replica.onChange("s", _ -> calls.incrementAndGet());
+                    } else {
+                        set.onChange(_ -> calls.incrementAndGet());
+                    }
+                });
+                set.update(live -> live.add(2));
+                assertEquals(1, calls.get(), "calls");
+            }
         });
     }
 

@@ -25,6 +25,7 @@ public final class Scenarios {
         all.put("oldHandle", new Scenario(20, ObjectScenarios::oldHandle));
         all.put("views", new Scenario(30, ObjectScenarios::views));
         all.put("listeners", new Scenario(16, CallbackScenarios::listeners));
+        all.put("firstListener", new Scenario(6, CallbackScenarios::firstListener));
         all.put("sinks", new Scenario(8, CallbackScenarios::sinks));
         all.put("await", new Scenario(16, CallbackScenarios::await));
         all.put("rights", new Scenario(12, CallbackScenarios::rights));
