@@ -3,16 +3,19 @@ package org.crdt4j.kafka;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
@@ -40,7 +43,9 @@ final class Shards {
     /* It is a field because the first use of a literal needs heap. */
     private final String movingListeners;
 
-    private final Set<Integer> writtenAndClosed = ConcurrentHashMap.newKeySet();
+    /* A flag for each shard that was ever opened. The first change sets it, which must need no heap. */
+    private final Map<Integer, AtomicBoolean> written = new ConcurrentHashMap<>();
+
     private volatile boolean refusesApplication;
     private volatile boolean closed;
     final AtomicLong opened = new AtomicLong();
@@ -76,12 +81,8 @@ final class Shards {
         @Override
         public Shard create(Integer partition) {
             all().forEach(Shard::count);
-            return opener.create(cache, partition, budget, shard -> {
-                if (shard.hasWritten()) {
-                    writtenAndClosed.add(partition);
-                }
-                changed.run();
-            });
+            AtomicBoolean isWritten = written.computeIfAbsent(partition, _ -> new AtomicBoolean());
+            return opener.create(cache, partition, budget, () -> isWritten.set(true), changed);
         }
 
         /* The size of a shard is unknown until it is loaded, so others are closed as it grows. */
@@ -251,9 +252,10 @@ final class Shards {
 
     /** Returns the numbers of the shards that this instance has changed. */
     Set<Integer> written() {
-        Set<Integer> written = new TreeSet<>(partitions(Shard::hasWritten));
-        written.addAll(writtenAndClosed);
-        return written;
+        return written.entrySet().stream()
+                .filter(entry -> entry.getValue().get())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Releases a shard without counting that as a use. */

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -139,6 +140,24 @@ final class MishapsTest {
             letRetentionPass();
             assertEquals(7L * week, orders());
         }
+    }
+
+    @Test
+    void jobThatEnds_whileItsIdleShardIsBeingClosed_writesItsLastStates() throws Exception {
+        createWithRetention();
+        CompletableFuture<Set<Integer>> written = new CompletableFuture<>();
+        try (KafkaObjects job = builder("a").closeAfter(Duration.ZERO).open()) {
+            Shards shards = job.engine().shards;
+            shards.with(0, shard -> {
+                job.counter("orders").increment(7);
+                // The shard has left the cache when its replica closes.
+                return shard.replica.onClose(() -> written.complete(shards.written()));
+            });
+            Await.until(written::isDone);
+        }
+        assertEquals(Set.of(0), written.get());
+        letRetentionPass();
+        assertEquals(7, orders());
     }
 
     @Test
