@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.store.SyncRules;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A name that two replicas have created with different types. */
 final class TypeConflictTest {
@@ -152,6 +155,49 @@ final class TypeConflictTest {
             assertEquals(eu.version(), replica.version());
             assertEquals(0, replica.stats().divergences());
         }
+    }
+
+    /* It has the set with the milk as bytes, and knows from eu that this set was deleted and dropped. */
+    private Replica relayThatLacksTheSet(Replica away) {
+        SyncRules lacksSets = new SyncRules() {
+            @Override
+            public boolean hasType(String name) {
+                return !name.equals("add-wins-set");
+            }
+        };
+        Replica relay = builder("relay").rules(lacksSets).open();
+        Talk.among(eu, us, away);
+        Talk.among(away, relay);
+        eu.set("cart").delete();
+        Talk.among(eu, us);
+        Talk.among(eu, relay);
+        return relay;
+    }
+
+    @Test
+    void replicaThatCannotReadADeletedObject_doesNotBringItBack() {
+        Replica away = builder("away").open();
+        Replica relay = relayThatLacksTheSet(away);
+        Replica newcomer = builder("new").open();
+
+        Talk.among(relay, away, newcomer);
+        Talk.among(eu, us, relay, away, newcomer);
+
+        for (Replica replica : List.of(eu, us, away, newcomer)) {
+            assertEquals(List.of(), replica.typeConflicts(), replica.name());
+            assertEquals(3, replica.counter("cart").value());
+            assertEquals(relay.version(), replica.version());
+            assertEquals(0, replica.stats().divergences());
+        }
+    }
+
+    @Test
+    void replicaThatCannotReadADeletedObject_doesNotExportItsContent(@TempDir Path folder) {
+        Replica relay = relayThatLacksTheSet(builder("away").open());
+
+        var refusal = assertThrows(IllegalStateException.class, () -> relay.exportTo(folder.resolve("relay.crdt")));
+
+        assertTrue(refusal.getMessage().contains("'cart'"), refusal.getMessage());
     }
 
     @Test

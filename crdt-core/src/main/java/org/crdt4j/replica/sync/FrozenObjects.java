@@ -137,6 +137,9 @@ final class FrozenObjects implements AutoCloseable {
             return new Failed(entry, entry.floor(), entry.reason());
         }
         KeptMessages messages = entry.messages();
+        if (Answer.cannotPassOn(state, messages, VersionVector.empty())) {
+            return new Failed(entry, entry.floor(), entry.refusal());
+        }
         if (entry.isWhole()) {
             return new Unreadable(
                     entry, entry.floor(), List.of(), entry.row(VersionVector.empty(), state.codec()), null);

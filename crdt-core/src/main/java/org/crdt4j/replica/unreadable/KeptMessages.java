@@ -263,6 +263,15 @@ public final class KeptMessages {
         return new Message.Row(name, type, clock, brought().minus(dropped), content);
     }
 
+    /** Whether the messages bring removed content to a peer at this version, and no {@linkplain #receipt receipt} can remove it again. */
+    public boolean needAbsenceAt(VersionVector peerSaw) {
+        CausalContext dropped = dropped();
+        return !peerSaw.covers(gone())
+                && !isOfEvents()
+                && messages.stream()
+                        .noneMatch(message -> message instanceof Message.Rows && isDisjoint(dropped, brought(message)));
+    }
+
     /* returns the shortest content, preferably one without the removed dots */
     private byte @Nullable [] shortest(CausalContext gone) {
         Message.Row shortest = null;
