@@ -20,6 +20,7 @@ export const MOVED_SECTIONS = {
     'generic-records': 'docs/guide/record-details.html#generic-records',
   },
   'docs/reference/compatibility.html': {
+    'from-140': 'docs/reference/compatibility.html#from-earlier-releases',
     'from-130': 'docs/reference/compatibility.html#from-earlier-releases',
     'from-120': 'docs/reference/compatibility.html#from-earlier-releases',
     'from-110': 'docs/reference/compatibility.html#from-earlier-releases',
@@ -39,6 +40,7 @@ export const MOVED_SECTIONS = {
     'in-a-transaction': 'docs/guide/operations.html#in-a-transaction',
   },
   'docs/extensions/upgrade.html': {
+    'from-140': 'docs/extensions/upgrade.html#from-earlier-releases',
     'from-130': 'docs/extensions/upgrade.html#from-earlier-releases',
     'from-120': 'docs/extensions/upgrade.html#from-earlier-releases',
     'from-110': 'docs/extensions/upgrade.html#from-earlier-releases',

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.Test;
  * <p>The calls cover the handles, the plain and the operation-based types, the classes for late events, forms of texts, and records
  * with four classes of beans, at two replicas. Each call is compared by the values, its result or the class of its exception, the
  * versions, and the calls of listeners, actions, functions and getters. Further histories also draw settings, restarts
- * and saved bytes. A history ends at its first difference, unless only the calls of getters differ. After the mark of a
- * record has shifted the event numbers, it goes on, and is compared without them and without bytes.
+ * and saved bytes. A history ends at its first difference, unless only the calls of getters differ.
  */
 @Tag("slow")
 final class RandomCallsTest {

@@ -97,23 +97,8 @@ public final class Comparison {
 
     private static List<Difference> inHistory(
             String subject, int seed, List<Map<String, String>> older, List<Map<String, String>> newer) {
-        List<Difference> found = fromStep(0, subject, seed, older, newer);
-        Difference last = found.isEmpty() ? null : found.get(found.size() - 1);
-        if (last != null && MarkedRecords.haveOtherNumbers(last)) {
-            found.addAll(fromStep(
-                    last.steps().size() - 1,
-                    subject,
-                    seed,
-                    MarkedRecords.withoutNumbers(older),
-                    MarkedRecords.withoutNumbers(newer)));
-        }
-        return found;
-    }
-
-    private static List<Difference> fromStep(
-            int first, String subject, int seed, List<Map<String, String>> older, List<Map<String, String>> newer) {
         List<Difference> found = new ArrayList<>();
-        for (int step = first; step < older.size(); step++) {
+        for (int step = 0; step < older.size(); step++) {
             Map<String, String> was = older.get(step);
             Map<String, String> is = newer.get(step);
             if (!was.equals(is)) {
