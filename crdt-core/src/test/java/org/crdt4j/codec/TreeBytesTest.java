@@ -89,7 +89,7 @@ final class TreeBytesTest {
         alice.update(tree -> tree.moveToTop("b"));
         assertGolden(
                 "02 00 0000000000000b0b 02 01 01 00000000000a11ce 00 02 00 02 8480c03e 02 01 81 61 01 84 6e616d65 00"
-                        + " 81 62 00 00 01 01 06 02 00 81 62",
+                        + " 3900 02 01 81 61 00 81 62 00 00 01 01 06 02 00 81 62",
                 alice.object().state());
     }
 

@@ -250,7 +250,7 @@ final class CasesTest {
 
     @Test
     void dueRefund_isKept_onlyIfTheApplicationAsksForRefunds() {
-        Cases<Integer> failing = cases.withRefunds((key, refund) -> {
+        Cases<Integer> failing = at(world.a).withRefunds((key, refund) -> {
             throw new IllegalStateException("no bank");
         });
         decide("p");

@@ -188,7 +188,7 @@ final class StockTest {
 
     @Test
     void dueShipment_outlastsItsOrder_andEndsWithACancellation() {
-        Stock failing = stock.withShipments((key, order) -> {
+        Stock failing = at(world.a).withShipments((key, order) -> {
             throw new IllegalStateException("no carrier");
         });
         stock.deliver("tea", "d", 5, world.ago(9));

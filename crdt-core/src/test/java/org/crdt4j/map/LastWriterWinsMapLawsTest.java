@@ -111,10 +111,13 @@ public final class LastWriterWinsMapLawsTest {
                 .filter(event -> event.operation().concerns(key));
     }
 
-    private static final Comparator<Event<Op>> BY_TIME = Comparator.comparing(
-                    (Event<Op> event) -> event.operation().given.orElse(event.time()))
+    private static final Comparator<Event<Op>> BY_TIME = Comparator.comparing(LastWriterWinsMapLawsTest::timeOf)
             .thenComparing(Event::origin)
             .thenComparing(Event::index);
+
+    private static HybridTimestamp timeOf(Event<Op> event) {
+        return event.operation().given.orElse(event.time());
+    }
 
     private static List<Event<Op>> survivors(Event<Op> event, List<Event<Op>> seen, String key) {
         Op op = event.operation();
@@ -128,6 +131,7 @@ public final class LastWriterWinsMapLawsTest {
         } else if (op.given.isEmpty()) {
             return List.of(event);
         }
+        writes.removeIf(write -> timeOf(write).equals(timeOf(event)));
         writes.add(event);
         return List.of(Collections.max(writes, BY_TIME));
     }

@@ -20,7 +20,7 @@ import org.crdt4j.testkit.Subject;
 
 /**
  * The laws of {@link LastWriterWinsRegister}: the value is the greatest of the remaining writes, by time, replica and number. A write
- * leaves only the greatest of itself and those that its author saw; without an explicit time, it is always greater than these. A clear
+ * replaces those that its author saw, unless it has an explicit time and one of them is later. A clear
  * leaves nothing.
  */
 public final class LastWriterWinsRegisterLawsTest {
@@ -50,8 +50,7 @@ public final class LastWriterWinsRegisterLawsTest {
         return op.given.map(time -> register.assign(value, time)).orElseGet(() -> register.assign(value));
     }
 
-    private static final Comparator<Event<Op>> BY_TIME = Comparator.comparing(
-                    (Event<Op> event) -> event.operation().given.orElse(event.time()))
+    private static final Comparator<Event<Op>> BY_TIME = Comparator.comparing(LastWriterWinsRegisterLawsTest::timeOf)
             .thenComparing(Event::origin)
             .thenComparing(Event::index);
 
@@ -61,11 +60,16 @@ public final class LastWriterWinsRegisterLawsTest {
                 .flatMap(winner -> winner.operation().value);
     }
 
+    private static HybridTimestamp timeOf(Event<Op> event) {
+        return event.operation().given.orElse(event.time());
+    }
+
     private static List<Event<Op>> survivors(Event<Op> event, List<Event<Op>> seen) {
         if (event.operation().value.isEmpty()) {
             return List.of();
         }
         List<Event<Op>> writes = new ArrayList<>(event.operation().given.isPresent() ? seen : List.of());
+        writes.removeIf(write -> timeOf(write).equals(timeOf(event)));
         writes.add(event);
         return List.of(Collections.max(writes, BY_TIME));
     }

@@ -24,8 +24,7 @@ import org.crdt4j.testkit.Subject;
 
 /**
  * The laws of {@link LastWriterWinsSet}: an element is present if the greatest of the remaining writes on it, by time, replica and number,
- * is an add. A write leaves only the greatest of itself and those that its author saw; without an explicit time, it is always greater than
- * these.
+ * is an add. A write replaces those that its author saw, unless it has an explicit time and one of them is later.
  */
 public final class LastWriterWinsSetLawsTest {
 
@@ -86,10 +85,13 @@ public final class LastWriterWinsSetLawsTest {
                 .collect(Collectors.toSet());
     }
 
-    private static final Comparator<Event<Op>> BY_TIME = Comparator.comparing(
-                    (Event<Op> event) -> event.operation().given.orElse(event.time()))
+    private static final Comparator<Event<Op>> BY_TIME = Comparator.comparing(LastWriterWinsSetLawsTest::timeOf)
             .thenComparing(Event::origin)
             .thenComparing(Event::index);
+
+    private static HybridTimestamp timeOf(Event<Op> event) {
+        return event.operation().given.orElse(event.time());
+    }
 
     private static boolean isIn(List<Event<Op>> writes, String element) {
         return writes.stream()
@@ -110,6 +112,7 @@ public final class LastWriterWinsSetLawsTest {
         } else if (op.given.isEmpty()) {
             return List.of(event);
         }
+        writes.removeIf(write -> timeOf(write).equals(timeOf(event)));
         writes.add(event);
         return List.of(Collections.max(writes, BY_TIME));
     }
