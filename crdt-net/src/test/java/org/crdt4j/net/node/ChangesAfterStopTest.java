@@ -55,12 +55,18 @@ final class ChangesAfterStopTest {
         return node;
     }
 
-    @Test
-    void afterLeave_eachKindOfChangeIsRefused_andReadsPass(@TempDir Path folder) {
+    private static void stop(GossipNode node, boolean forGood) {
+        Runnable stop = forGood ? node::leave : node::close;
+        stop.run();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void afterTheStop_eachKindOfChangeIsRefused_andReadsPass(boolean forGood, @TempDir Path folder) {
         shop.set("orders").add("milk");
         shop.exportTo(folder.resolve("export"));
         GossipNode node = join(shop);
-        node.leave();
+        stop(node, forGood);
 
         List<Executable> changes = List.of(
                 () -> shop.counter("sold").increment(),
@@ -108,16 +114,18 @@ final class ChangesAfterStopTest {
     }
 
     @Test
-    void changesAfterClose_areCounted_untilTheNextNodeStarts() {
-        GossipNode node = join(shop);
+    void changesOfAStoredReplicaAfterClose_areCounted_untilTheNextNodeStarts() {
+        Replica stored =
+                Replica.builder("stored").storage(new InMemoryStorage()).open();
+        GossipNode node = join(stored);
         node.close();
-        shop.counter("sold").increment();
-        shop.update(tx -> tx.set("orders").addAll(List.of("milk", "tea")));
-        shop.set("orders").remove("rice");
+        stored.counter("sold").increment();
+        stored.update(tx -> tx.set("orders").addAll(List.of("milk", "tea")));
+        stored.set("orders").remove("rice");
         assertEquals(3, node.unconfirmedAtClose());
 
-        join(shop).close();
-        shop.counter("sold").increment();
+        join(stored).close();
+        stored.counter("sold").increment();
 
         assertEquals(3, node.unconfirmedAtClose());
     }
@@ -136,7 +144,7 @@ final class ChangesAfterStopTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void writesDuringTheStop_areAtThePeerOrCounted(boolean forGood) {
+    void writesDuringTheStop_areAtThePeerOrRefused(boolean forGood) {
         GossipNode node = join(shop);
         CompletableFuture<Boolean> isStopped = new CompletableFuture<>();
         Thread requests = new Thread(() -> {
@@ -152,13 +160,12 @@ final class ChangesAfterStopTest {
         requests.start();
         Await.until("a write", () -> shop.counter("sold").value() > 0);
 
-        Runnable stop = forGood ? node::leave : node::close;
-        stop.run();
+        stop(node, forGood);
         isStopped.complete(true);
         Await.until("the end of the requests", () -> !requests.isAlive());
 
         long missing =
                 shop.counter("sold").value() - peer.replica().counter("sold").value();
-        assertTrue(missing <= (forGood ? 0 : node.unconfirmedAtClose()), missing + " writes are missing");
+        assertTrue(missing <= 0, missing + " writes are missing");
     }
 }

@@ -186,9 +186,10 @@ final class ReplicaGossipTest {
         start(b, first);
         b.counter("stock").increment(1);
         assertTrue(await(replica -> replica.counter("stock").value() == 1));
+        first.links().cutAll();
+        a.counter("stock").increment(100);
         first.close();
         b.counter("stock").increment(10);
-        a.counter("stock").increment(100);
         nodes.add(LiveNodes.patient(a).listen(address.host(), address.port()).start());
         assertTrue(await(replica -> replica.counter("stock").value() == 111));
     }
