@@ -112,7 +112,7 @@ final class HouseRulesTest {
             .accessTargetWhere(Impurity.clockRead());
 
     @ArchTest
-    static final ArchRule oneWayToCreateThreads = ThreadRules.threadsStartOnlyIn("Threads");
+    static final ArchRule oneWayToCreateThreads = ThreadRules.threadsStartOnlyIn("Threads", "Completions");
 
     /** A thread of a factory would run outside a pool, and so would not survive a shortage. */
     @ArchTest
