@@ -18,7 +18,8 @@ final class SharedPoolTest {
             ClassLoader application = new URLClassLoader(new URL[0]);
             Thread.currentThread().setContextClassLoader(application);
             CompletableFuture<ClassLoader> ofPool = new CompletableFuture<>();
-            Workers.shared().execute(() -> ofPool.complete(Thread.currentThread().getContextClassLoader()));
+            Workers.shared()
+                    .execute(() -> ofPool.complete(Thread.currentThread().getContextClassLoader()));
             System.out.println("keeps the loader: " + application.equals(ofPool.join()));
         }
     }

@@ -23,7 +23,7 @@ class CallbackQueueTest {
     private Executor node;
     private Executor pool = spare::add;
     private long now;
-    private final CallbackQueue callbacks = new ListenerQueue(() -> true, new Executors(), new NothingMerged());
+    private final CallbackQueue callbacks = new ListenerQueue(() -> true, new Executors(), new NothingMerged(), null);
 
     private final class Executors implements ListenerQueue.Executors {
 
@@ -80,6 +80,23 @@ class CallbackQueueTest {
         network.remove().run();
         assertTrue(callbacks.awaitCalls(1));
         assertEquals(List.of("first"), told);
+    }
+
+    @Test
+    void callsThatAStoppedNodeHasWaitedForInVain_areNotAwaitedAgain() {
+        ListenerQueue queue = (ListenerQueue) callbacks;
+        List<Boolean> areLeft = new ArrayList<>();
+        node = network::add;
+        Runnable stopsTheNode = () -> {
+            node = null;
+            queue.nodeStops();
+            areLeft.add(queue.hasLeftCalls());
+        };
+        change(true, stopsTheNode, () -> areLeft.add(queue.hasLeftCalls()));
+
+        network.remove().run();
+
+        assertEquals(List.of(false, true), areLeft, "only calls that make progress are worth another wait");
     }
 
     @Test
@@ -220,7 +237,7 @@ class CallbackQueueTest {
     /** Merged changes that a writer begins, after one more single call, just when the delivering thread asks for them. */
     private final class MergedMeanwhile implements ListenerQueue.Merged {
 
-        final ListenerQueue queue = new ListenerQueue(() -> true, new Executors(), this);
+        final ListenerQueue queue = new ListenerQueue(() -> true, new Executors(), this, null);
         boolean isWriterDue;
         private boolean hasChanges;
 

@@ -64,6 +64,7 @@ final class CompletionsTest {
         IntStream.range(0, runs.length()).forEach(index -> completions.run(() -> runs.incrementAndGet(index)));
 
         Await.until("all runs", () -> IntStream.range(0, runs.length()).allMatch(index -> runs.get(index) > 0));
-        assertEquals(runs.length(), IntStream.range(0, runs.length()).map(runs::get).sum());
+        assertEquals(
+                runs.length(), IntStream.range(0, runs.length()).map(runs::get).sum());
     }
 }
