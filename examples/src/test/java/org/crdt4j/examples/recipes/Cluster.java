@@ -153,7 +153,8 @@ final class Cluster<J> {
         if (hasFault) { // before the exchange, so that a kill can lose writes
             fault(length);
         } else if (!toDeploy.isEmpty()) {
-            shutDown(toDeploy.remove());
+            int pod = toDeploy.remove();
+            shutDown(pod, clockErrors[pod]);
         }
         synchronise();
         if (hasJumpingClocks) {
@@ -186,11 +187,24 @@ final class Cluster<J> {
         note("deployment");
     }
 
+    /** Kills a pod or shuts it down, and starts it with a clock that is wrong by any amount. The others hear what it makes of its leases. */
+    void restart(int pod, Duration clockError) {
+        long error = clockError.toMillis();
+        if (random.nextBoolean()) {
+            kill(pod, error);
+        } else {
+            shutDown(pod, error);
+        }
+        members.get(pod).replica.expire();
+        synchronise();
+        synchronise(); // for the changes that listeners have made
+    }
+
     private void fault(Duration step) {
         int pod = random.nextInt(PODS);
         switch (random.nextInt(5)) {
-            case 0 -> kill(pod);
-            case 1 -> shutDown(pod);
+            case 0 -> kill(pod, clockErrors[pod]);
+            case 1 -> shutDown(pod, clockErrors[pod]);
             case 2 -> deploy();
             case 3 -> {
                 clockErrors[pod] = (random.nextInt(3) - 1) * CLOCK_ERROR.toMillis();
@@ -206,7 +220,7 @@ final class Cluster<J> {
         }
     }
 
-    private void kill(int pod) {
+    private void kill(int pod, long nextClockError) {
         Member<J> old = members.remove(pod);
         if (!disks.isEmpty()) { // the copy lacks what closing would write
             InMemoryStorage copy = new InMemoryStorage();
@@ -218,10 +232,11 @@ final class Cluster<J> {
         }
         old.replica.close();
         note("kill");
+        clockErrors[pod] = nextClockError;
         start(pod);
     }
 
-    private void shutDown(int pod) {
+    private void shutDown(int pod, long nextClockError) {
         Member<J> old = members.get(pod);
         job.stop(old);
         synchronise();
@@ -232,6 +247,7 @@ final class Cluster<J> {
         }
         members.remove(pod).replica.close();
         note("shutdown");
+        clockErrors[pod] = nextClockError;
         start(pod);
     }
 

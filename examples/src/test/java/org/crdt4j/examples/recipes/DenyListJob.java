@@ -34,7 +34,7 @@ final class DenyListJob implements Cluster.Job<DenyList> {
         ledger.removeIf(it -> !it.expires().plus(Cluster.CLOCK_ERROR).isAfter(cluster.now()));
         Instant expires = cluster.now().plusMillis(cluster.random.nextLong(longestLife.toMillis()));
         revoke(cluster, "token-" + tokens++, expires);
-        if (cluster.random.nextInt(4) == 0) {
+        if (cluster.random.nextInt(4) == 0 && !ledger.isEmpty()) {
             Revocation again = ledger.get(cluster.random.nextInt(ledger.size()));
             revoke(cluster, again.token(), again.expires());
         }
@@ -42,6 +42,11 @@ final class DenyListJob implements Cluster.Job<DenyList> {
 
     private void revoke(Cluster<DenyList> cluster, String token, Instant expires) {
         Member<DenyList> member = cluster.anyMember();
+        if (!cluster.hasJumpingClocks()
+                && member.clock.instant().isAfter(cluster.now().plus(Cluster.CLOCK_ERROR))
+                && !expires.isAfter(member.clock.instant())) {
+            return; // this pod takes the token for expired, and the margin does not cover its clock
+        }
         member.job.revoke(token, expires);
         ledger.add(new Revocation(cluster.wroteAt(member), token, expires));
     }

@@ -178,7 +178,10 @@ final class RecipeCostsTest {
             ServiceRegistry registry = new ServiceRegistry(replica, nodes.clock, "billing", LEASE);
             return key -> registry.register(key, "10.0.0.1:8080");
         });
-        measure("deny-list", 200, 80, replica -> key -> new DenyList(replica, nodes.clock, MINUTE).revoke(key, later));
+        measure("deny-list", 200, 80, replica -> {
+            DenyList list = new DenyList(replica, nodes.clock, MINUTE);
+            return key -> list.revoke(key, later);
+        });
         measure("flags", 200, 60, replica -> key -> new FeatureFlags(replica, () -> true).set(key, "true"));
         measure("leaderboard", 200, 100, replica -> {
             Leaderboard board = new Leaderboard(replica, nodes.clock, "game", 10, top -> {});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.recipes;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -63,6 +64,38 @@ final class RecipesSimulationTest {
     @Test
     void denyList() {
         simulate(step -> new DenyListJob(step.multipliedBy(20)));
+    }
+
+    @Test
+    void denyList_keepsItsRevocations_whileOnePodAfterAnotherStartsWithAWrongClock() {
+        Logger log = Logger.getLogger("org.crdt4j.replica");
+        Level level = log.getLevel();
+        log.setLevel(Level.SEVERE); // the pods warn of each other's times
+        try {
+            for (long seed : Scale.seeds(4)) {
+                assertDoesNotThrow(() -> startWithWrongClocks(seed), "-Dcrdt4j.seed=" + seed);
+            }
+        } finally {
+            log.setLevel(level);
+        }
+    }
+
+    private static void startWithWrongClocks(long seed) {
+        Cluster<DenyList> cluster = new Cluster<>(seed, seed % 4 != 3, new DenyListJob(Duration.ofHours(1)));
+        List<Duration> errors = List.of(Duration.ofMinutes(20), Duration.ofHours(2), Duration.ofDays(300));
+        for (int round = 0; round < 24; round++) {
+            int pod = cluster.random.nextInt(3);
+            Duration error = errors.get(cluster.random.nextInt(errors.size()));
+            cluster.restart(pod, round % 2 == 0 ? error : error.negated());
+            IntStream.range(0, 5).forEach(_ -> cluster.step(Duration.ofMinutes(1), false));
+            cluster.restart(pod, Duration.ZERO);
+            IntStream.range(0, 5).forEach(_ -> cluster.step(Duration.ofMinutes(1), false));
+        }
+        // A pod whose clock was behind has given its revocations a longer lease.
+        IntStream.range(0, 2).forEach(_ -> cluster.step(Duration.ofDays(301), false));
+        for (Cluster.Member<DenyList> member : cluster.members()) {
+            assertTrue(member.replica.expiringMap("revoked").size() <= 2, "only the last step has left entries");
+        }
     }
 
     @Test
