@@ -85,7 +85,6 @@ class ViewsBesideWriterTest {
                         now));
     }
 
-    /* On JDK 17, reflection does not find these methods in the interface. */
     @Test
     void endsOfAList() {
         List<Call<List<Integer>>> calls = List.of(
