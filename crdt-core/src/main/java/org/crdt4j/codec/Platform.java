@@ -115,6 +115,7 @@ final class Platform {
     }
 
     /* The old constructors accept locales that have no language tag. */
+    @SuppressWarnings("deprecation") // Android lacks Locale.of
     private static void writeLocale(Locale value, ByteWriter out) {
         String tag = value.toLanguageTag();
         if (Locale.forLanguageTag(tag).equals(value)) {
@@ -131,6 +132,7 @@ final class Platform {
         Text.write(value.getVariant(), out);
     }
 
+    @SuppressWarnings("deprecation") // Android lacks Locale.of
     private static Locale readLocale(ByteReader in) {
         String text = Text.read(in);
         return in.remaining() == 0 ? Locale.forLanguageTag(text) : new Locale(text, Text.read(in), Text.read(in));

@@ -156,8 +156,8 @@ final class PlatformValuesTest {
                         OptionalDouble.of(Double.NaN),
                         Locale.ROOT,
                         Locale.forLanguageTag("zh-Hant-TW-u-ca-chinese"),
-                        new Locale("ja", "JP", "JP"),
-                        new Locale("xx", "YY", "a variant_of no tag"),
+                        Locale.of("ja", "JP", "JP"),
+                        Locale.of("xx", "YY", "a variant_of no tag"),
                         new SimpleEntry<>("a", null),
                         URI.create(""),
                         URI.create("http://user@[::1]:80/a%20b?c#d"))
