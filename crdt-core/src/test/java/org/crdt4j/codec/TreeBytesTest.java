@@ -48,7 +48,7 @@ final class TreeBytesTest {
 
     private static OpReplica<MovableTree<Object, Object>, TreeOperation<Object, Object>> replica(ReplicaId id) {
         Instant now = Instant.ofEpochMilli(1_000);
-        return new OpReplica<>(new MovableTree<>(), id, new HybridClock(InstantSource.fixed(now)));
+        return new OpReplica<>(MovableTree.type().create(), id, new HybridClock(InstantSource.fixed(now)));
     }
 
     private static void assertHex(String expected, byte[] message) {
@@ -57,7 +57,7 @@ final class TreeBytesTest {
 
     @Test
     void operations() {
-        MovableTree<Object, Object> tree = new MovableTree<>();
+        MovableTree<Object, Object> tree = MovableTree.<Object, Object>type().create();
         var alice = replica(ALICE);
         assertGolden("00 81 61", tree.addTop("a"));
         assertGolden("02 81 61 84 6e616d65", tree.addTop("a", "name"));
@@ -216,7 +216,7 @@ final class TreeBytesTest {
         }
         alice.object().compact(alice.delivered());
         TreeState<Object, Object> state = alice.object().state();
-        MovableTree<Object, Object> read = new MovableTree<>();
+        MovableTree<Object, Object> read = MovableTree.<Object, Object>type().create();
         read.join(CODEC.decode(STATE, CODEC.encode(STATE, state)));
         assertEquals(levels - 1, read.depth(levels - 1));
         assertEquals(alice.object(), read);
@@ -284,7 +284,7 @@ final class TreeBytesTest {
     }
 
     private static boolean isHarmless(byte[] message, TreeState<Object, Object> start) {
-        MovableTree<Object, Object> live = new MovableTree<>();
+        MovableTree<Object, Object> live = MovableTree.<Object, Object>type().create();
         live.join(start);
         TreeState<Object, Object> decoded;
         try {
@@ -294,7 +294,7 @@ final class TreeBytesTest {
             return false;
         }
         assertArrayEquals(CODEC.encode(STATE, decoded), CODEC.encode(STATE, decoded.join(decoded)));
-        MovableTree<Object, Object> fresh = new MovableTree<>();
+        MovableTree<Object, Object> fresh = MovableTree.<Object, Object>type().create();
         fresh.join(decoded);
         fresh.checkInvariants();
         assertEquals(decoded, fresh.state());

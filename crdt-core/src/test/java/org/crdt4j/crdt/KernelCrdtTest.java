@@ -32,7 +32,7 @@ class KernelCrdtTest {
     private static final Dot FIRST = new Dot(A, 1);
     private static final Dot SECOND = new Dot(A, 2);
 
-    private final OpAddWinsSet<String> set = new OpAddWinsSet<>();
+    private final OpAddWinsSet<String> set = OpAddWinsSet.<String>type().create();
 
     /** A type whose kernel only changes through operations, each of which turns it on. */
     private static final class Switch extends KernelCrdt<EnableWinsFlag, Causal<DotSet>, ValueChange<Boolean>, String> {
@@ -64,7 +64,7 @@ class KernelCrdtTest {
 
     @Test
     void statesInOneChange_areReportedOnlyByTheirResult() {
-        OpAddWinsSet<String> other = new OpAddWinsSet<>();
+        OpAddWinsSet<String> other = OpAddWinsSet.<String>type().create();
         other.effect(tagged(other.add("draft"), FIRST));
         var earlier = other.state();
         other.effect(tagged(other.add("final"), SECOND));
@@ -92,7 +92,7 @@ class KernelCrdtTest {
 
     @Test
     void join_tellsWhetherItAddedSomething() {
-        OpAddWinsSet<String> other = new OpAddWinsSet<>();
+        OpAddWinsSet<String> other = OpAddWinsSet.<String>type().create();
         other.effect(tagged(other.add("x"), FIRST));
         assertTrue(set.join(other.state()));
         assertFalse(set.join(other.state()));
@@ -102,12 +102,13 @@ class KernelCrdtTest {
 
     @Test
     void objects_areEqualIfTheyAreOfOneTypeAndTheirKernelsAreEqual() {
-        OpAddWinsSet<String> other = new OpAddWinsSet<>();
+        OpAddWinsSet<String> other = OpAddWinsSet.<String>type().create();
         assertEquals(other, set);
         other.effect(tagged(other.add("x"), FIRST));
         assertNotEquals(other, set);
         assertNotEquals(other.hashCode(), set.hashCode());
-        assertNotEquals(new OpMinRegister<Integer>(), (Object) new OpMaxRegister<Integer>());
+        assertNotEquals(OpMinRegister.<Integer>type().create(), (Object)
+                OpMaxRegister.<Integer>type().create());
         assertNotEquals(set, (Object) "a set");
     }
 
@@ -125,7 +126,8 @@ class KernelCrdtTest {
 
     @Test
     void compaction_reachesTheKernel() {
-        OpLastWriterWinsMap<String, String> map = new OpLastWriterWinsMap<>();
+        OpLastWriterWinsMap<String, String> map =
+                OpLastWriterWinsMap.<String, String>type().create();
         map.effect(tagged(map.put("k", "v"), FIRST));
         map.effect(tagged(map.remove("k"), SECOND));
         map.compact(VersionVector.of(A, 1));

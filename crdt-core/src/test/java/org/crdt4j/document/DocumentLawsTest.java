@@ -46,18 +46,18 @@ import org.crdt4j.testkit.Subject;
  */
 public final class DocumentLawsTest {
 
-    private static final List<Path> LEAVES = List.of(
-            Path.of(Kind.REGISTER, "r"),
-            Path.of(Kind.FLAG, "f"),
-            Path.of(Kind.COUNTER, "x"),
-            Path.of(Kind.SET, "x"),
-            Path.of(Kind.COUNTER, "d", "x"),
-            Path.of(Kind.SET, "d", "x"),
-            Path.of(Kind.TEXT, "d", "t"),
-            Path.of(Kind.LIST, "t"),
-            Path.of(Kind.RICH_TEXT, "t"),
-            Path.of(Kind.MOVABLE_LIST, "d", "m"),
-            Path.of(Kind.MULTI_VALUE, "d", "e", "m"));
+    private static final List<FieldPath> LEAVES = List.of(
+            FieldPath.of(Kind.REGISTER, "r"),
+            FieldPath.of(Kind.FLAG, "f"),
+            FieldPath.of(Kind.COUNTER, "x"),
+            FieldPath.of(Kind.SET, "x"),
+            FieldPath.of(Kind.COUNTER, "d", "x"),
+            FieldPath.of(Kind.SET, "d", "x"),
+            FieldPath.of(Kind.TEXT, "d", "t"),
+            FieldPath.of(Kind.LIST, "t"),
+            FieldPath.of(Kind.RICH_TEXT, "t"),
+            FieldPath.of(Kind.MOVABLE_LIST, "d", "m"),
+            FieldPath.of(Kind.MULTI_VALUE, "d", "e", "m"));
 
     private static final List<List<String>> REMOVED = List.of(
             List.of("r"),
@@ -81,16 +81,16 @@ public final class DocumentLawsTest {
     /** An operation at a place: on the field of one kind, on all fields with this name, or on the whole document. */
     public record Op(Verb verb, List<String> names, Optional<Kind> kind, Object inside) {
 
-        static Op on(Path leaf, boolean reduces, Object inside) {
+        static Op on(FieldPath leaf, boolean reduces, Object inside) {
             return new Op(reduces ? Verb.REDUCE : Verb.CHANGE, leaf.names(), Optional.of(leaf.kind()), inside);
         }
 
-        boolean removes(Path field) {
+        boolean removes(FieldPath field) {
             return verb == Verb.CLEAR || (verb == Verb.REMOVE && startsWith(field.names(), names));
         }
 
         /* a change within a nested document is also a change of that document */
-        boolean changes(Path field) {
+        boolean changes(FieldPath field) {
             boolean isThis = kind.equals(Optional.of(field.kind())) && names.equals(field.names());
             boolean isBelow = field.kind() == Kind.DOCUMENT
                     && names.size() > field.names().size()
@@ -109,7 +109,8 @@ public final class DocumentLawsTest {
         }
     }
 
-    public static Subject<Document, Causal<DotMap<Field, KeyStore<FieldStore>>>, MapChange<Path, Optional<Object>>, Op>
+    public static Subject<
+                    Document, Causal<DotMap<Field, KeyStore<FieldStore>>>, MapChange<FieldPath, Optional<Object>>, Op>
             subject() {
         return Subject.of(
                         Document.type(),
@@ -138,7 +139,7 @@ public final class DocumentLawsTest {
         };
     }
 
-    private static Op drawLeaf(RandomGenerator random, Path leaf) {
+    private static Op drawLeaf(RandomGenerator random, FieldPath leaf) {
         boolean reduces = random.nextInt(3) == 0;
         String text = List.of("a", "b", "c").get(random.nextInt(3));
         return switch (leaf.kind()) {
@@ -202,11 +203,11 @@ public final class DocumentLawsTest {
 
     private static Map<Field, Object> value(List<String> prefix, History<Op> history) {
         Map<Field, Object> fields = new HashMap<>();
-        for (Path leaf : LEAVES) {
+        for (FieldPath leaf : LEAVES) {
             int depth = prefix.size();
             if (leaf.names().size() > depth && leaf.names().subList(0, depth).equals(prefix)) {
                 boolean isNested = leaf.names().size() > depth + 1;
-                Path field = isNested ? new Path(leaf.names().subList(0, depth + 1), Kind.DOCUMENT) : leaf;
+                FieldPath field = isNested ? new FieldPath(leaf.names().subList(0, depth + 1), Kind.DOCUMENT) : leaf;
                 Object value = isNested ? value(field.names(), history) : leafValue(field, history);
                 if (isChanged(field, history) || isHolding(field, value, history)) {
                     fields.put(new Field(field.names().get(depth), field.kind()), value);
@@ -216,7 +217,7 @@ public final class DocumentLawsTest {
         return fields;
     }
 
-    private static boolean isChanged(Path field, History<Op> history) {
+    private static boolean isChanged(FieldPath field, History<Op> history) {
         if (field.kind() == Kind.DOCUMENT) {
             return !history.whole()
                     .survivors((event, seen) -> event.operation().removes(field)
@@ -232,7 +233,7 @@ public final class DocumentLawsTest {
                 .anyMatch(event -> event.operation().changes(field));
     }
 
-    private static boolean isHolding(Path field, Object value, History<Op> history) {
+    private static boolean isHolding(FieldPath field, Object value, History<Op> history) {
         return switch (field.kind()) {
             case REGISTER -> !value.equals(Optional.empty());
             case MULTI_VALUE, SET -> !value.equals(Set.of());
@@ -248,7 +249,7 @@ public final class DocumentLawsTest {
         };
     }
 
-    private static Object leafValue(Path leaf, History<Op> history) {
+    private static Object leafValue(FieldPath leaf, History<Op> history) {
         return switch (leaf.kind()) {
             case REGISTER ->
                 LastWriterWinsRegisterLawsTest.value(part(
@@ -280,11 +281,11 @@ public final class DocumentLawsTest {
         };
     }
 
-    private static String text(Path leaf, History<Op> history) {
+    private static String text(FieldPath leaf, History<Op> history) {
         return new SlowText().valueOf(part(leaf, history, SlowText.Op.class, SlowText.Op.REMOVE_ALL));
     }
 
-    private static <P> History<P> part(Path leaf, History<Op> history, Class<P> type, P removal) {
+    private static <P> History<P> part(FieldPath leaf, History<Op> history, Class<P> type, P removal) {
         return history.project(op -> {
             if (op.removes(leaf)) {
                 return List.of(removal);
@@ -295,11 +296,11 @@ public final class DocumentLawsTest {
         });
     }
 
-    static Object reported(Object before, MapChange<Path, Optional<Object>> change) {
+    static Object reported(Object before, MapChange<FieldPath, Optional<Object>> change) {
         if (change.isEmpty()) {
             throw new IllegalStateException("nothing changed");
         }
-        Map<Path, Object> flat = new HashMap<>();
+        Map<FieldPath, Object> flat = new HashMap<>();
         flatten(List.of(), (Map<?, ?>) before, flat);
         change.removed()
                 .forEach((path, inside) -> expect(change, inside(path, flat.remove(path), inside), empty(path)));
@@ -318,7 +319,7 @@ public final class DocumentLawsTest {
         }
     }
 
-    private static Object empty(Path path) {
+    private static Object empty(FieldPath path) {
         return switch (path.kind()) {
             case REGISTER -> Optional.empty();
             case MULTI_VALUE, SET -> Set.of();
@@ -331,7 +332,7 @@ public final class DocumentLawsTest {
     }
 
     @SuppressWarnings("unchecked")
-    private static Object inside(Path path, Object before, Optional<Object> report) {
+    private static Object inside(FieldPath path, Object before, Optional<Object> report) {
         if (report.isEmpty()) {
             return before;
         }
@@ -348,24 +349,24 @@ public final class DocumentLawsTest {
         };
     }
 
-    private static void flatten(List<String> prefix, Map<?, ?> fields, Map<Path, Object> flat) {
+    private static void flatten(List<String> prefix, Map<?, ?> fields, Map<FieldPath, Object> flat) {
         fields.forEach((key, value) -> {
             Field field = (Field) key;
             List<String> names = new ArrayList<>(prefix);
             names.add(field.name());
             if (field.kind() == Kind.DOCUMENT) {
-                flat.put(new Path(names, Kind.DOCUMENT), Map.of());
+                flat.put(new FieldPath(names, Kind.DOCUMENT), Map.of());
                 flatten(names, (Map<?, ?>) value, flat);
             } else {
-                flat.put(new Path(names, field.kind()), value);
+                flat.put(new FieldPath(names, field.kind()), value);
             }
         });
     }
 
-    private static Map<Field, Object> nested(List<String> prefix, Map<Path, Object> flat) {
+    private static Map<Field, Object> nested(List<String> prefix, Map<FieldPath, Object> flat) {
         Map<Field, Object> fields = new HashMap<>();
-        Set<Path> all = new HashSet<>(flat.keySet());
-        for (Path path : all) {
+        Set<FieldPath> all = new HashSet<>(flat.keySet());
+        for (FieldPath path : all) {
             int depth = path.names().size() - 1;
             if (path.names().subList(0, depth).equals(prefix)) {
                 fields.put(

@@ -225,15 +225,15 @@ class DocumentTest {
 
     @Test
     void report_saysThePathsThatChanged() {
-        List<MapChange<Path, Optional<Object>>> heard = new ArrayList<>();
+        List<MapChange<FieldPath, Optional<Object>>> heard = new ArrayList<>();
         madrid.observe(heard::add);
         madrid.join(dublin.at("address", "geo", "visits").increment(2));
         madrid.join(dublin.at("address", "geo", "visits").increment(1));
         madrid.join(dublin.at("tags").add("a"));
         madrid.join(dublin.at("address").remove());
-        Path address = Path.of(Kind.DOCUMENT, "address");
-        Path geo = Path.of(Kind.DOCUMENT, "address", "geo");
-        Path visits = Path.of(Kind.COUNTER, "address", "geo", "visits");
+        FieldPath address = FieldPath.of(Kind.DOCUMENT, "address");
+        FieldPath geo = FieldPath.of(Kind.DOCUMENT, "address", "geo");
+        FieldPath visits = FieldPath.of(Kind.COUNTER, "address", "geo", "visits");
         assertEquals(
                 List.of(
                         new MapChange<>(
@@ -245,7 +245,9 @@ class DocumentTest {
                                 Map.of()),
                         new MapChange<>(Map.of(), Map.of(visits, Optional.of(counted(2, 3))), Map.of()),
                         new MapChange<>(
-                                Map.of(Path.of(Kind.SET, "tags"), Optional.of(new SetChange<>(Set.of("a"), Set.of()))),
+                                Map.of(
+                                        FieldPath.of(Kind.SET, "tags"),
+                                        Optional.of(new SetChange<>(Set.of("a"), Set.of()))),
                                 Map.of(),
                                 Map.of()),
                         new MapChange<>(
@@ -264,12 +266,12 @@ class DocumentTest {
 
     @Test
     void report_ofARegister_saysWhatWasOverruled() {
-        List<MapChange<Path, Optional<Object>>> heard = new ArrayList<>();
+        List<MapChange<FieldPath, Optional<Object>>> heard = new ArrayList<>();
         madrid.at("city").assign("Vigo");
         madrid.observe(heard::add);
         madrid.join(dublin.at("city").assign("Cork"));
         RegisterChange<?> change = (RegisterChange<?>)
-                heard.get(0).updated().get(Path.of(Kind.REGISTER, "city")).orElseThrow();
+                heard.get(0).updated().get(FieldPath.of(Kind.REGISTER, "city")).orElseThrow();
         assertEquals(Optional.of("Vigo"), change.after());
         assertEquals(List.of("Cork"), change.overruled());
     }

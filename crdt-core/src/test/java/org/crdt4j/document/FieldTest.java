@@ -90,9 +90,10 @@ class FieldTest {
 
     @Test
     void paths_sayWhereAndOfWhatKind() {
-        assertEquals("a/b (FLAG)", Path.of(Kind.FLAG, "b").within("a").toString());
-        assertEquals(Path.of(Kind.FLAG, "a", "b"), Path.of(Kind.FLAG, "b").within("a"));
-        assertThrows(IllegalArgumentException.class, () -> Path.of(Kind.FLAG));
+        assertEquals("a/b (FLAG)", FieldPath.of(Kind.FLAG, "b").within("a").toString());
+        assertEquals(
+                FieldPath.of(Kind.FLAG, "a", "b"), FieldPath.of(Kind.FLAG, "b").within("a"));
+        assertThrows(IllegalArgumentException.class, () -> FieldPath.of(Kind.FLAG));
         assertEquals("a/b", DocumentTest.document(1).at("a", "b").toString());
     }
 

@@ -43,9 +43,9 @@ final class HiddenPartsTest extends TwoWriters {
     }
 
     private static final Stay OTHER = new Stay("Bob", 1, 2);
-    private static final Path ROOM = Path.of(Kind.DOCUMENT, "rooms", "1");
-    private static final Path SUITE = Path.of(Kind.DOCUMENT, "suite");
-    private static final Path WAITING = Path.of(Kind.DOCUMENT, "waiting", "Ann");
+    private static final FieldPath ROOM = FieldPath.of(Kind.DOCUMENT, "rooms", "1");
+    private static final FieldPath SUITE = FieldPath.of(Kind.DOCUMENT, "suite");
+    private static final FieldPath WAITING = FieldPath.of(Kind.DOCUMENT, "waiting", "Ann");
 
     private void mergeToAnInvalidStay() {
         bothHave(Hotel.of("Inn", new Stay("Ann", 1, 9)));

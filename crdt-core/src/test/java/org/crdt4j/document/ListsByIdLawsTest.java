@@ -50,7 +50,7 @@ class ListsByIdLawsTest {
             });
         }
 
-        private static Set<String> itemsAmong(Set<Path> paths) {
+        private static Set<String> itemsAmong(Set<FieldPath> paths) {
             return paths.stream()
                     .filter(path -> path.kind() == Kind.DOCUMENT && path.names().size() == 2)
                     .map(path -> path.names().get(1))

@@ -273,16 +273,16 @@ class ListsByIdTest extends TwoWriters {
     @Test
     void listeners_hearOfFieldsAndItems_butNotOfAnEditThatLostAgainstARemoval() {
         bothHave(planOf(1, 2));
-        List<MapChange<Path, Optional<Object>>> atAnn = new ArrayList<>();
-        List<MapChange<Path, Optional<Object>>> atBob = new ArrayList<>();
+        List<MapChange<FieldPath, Optional<Object>>> atAnn = new ArrayList<>();
+        List<MapChange<FieldPath, Optional<Object>>> atBob = new ArrayList<>();
         ann.onChange(change -> atAnn.add(change.change()));
         bob.onChange(change -> atBob.add(change.change()));
-        Path item = Path.of(Kind.DOCUMENT, "tasks", "1");
-        Path done = Path.of(Kind.REGISTER, "tasks", "1", "done");
+        FieldPath item = FieldPath.of(Kind.DOCUMENT, "tasks", "1");
+        FieldPath done = FieldPath.of(Kind.REGISTER, "tasks", "1", "done");
 
         bob.update(Plan.class, it -> it.with(1, Task::ticked));
         ann.write(planOf(2));
-        List<MapChange<Path, Optional<Object>>> ofRemoval = List.copyOf(atAnn);
+        List<MapChange<FieldPath, Optional<Object>>> ofRemoval = List.copyOf(atAnn);
         exchange();
 
         assertEquals(Set.of(done), atBob.get(0).updated().keySet());

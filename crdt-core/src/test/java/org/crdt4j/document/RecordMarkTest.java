@@ -140,7 +140,7 @@ final class RecordMarkTest extends TwoWriters {
 
     @Test
     void mark_isInNoValueAndNoReport() {
-        List<MapChange<Path, ?>> reports = new ArrayList<>();
+        List<MapChange<FieldPath, ?>> reports = new ArrayList<>();
         Document plain = new Document();
         plain.observe(reports::add);
         bob.onChange(event -> reports.add(event.change()));

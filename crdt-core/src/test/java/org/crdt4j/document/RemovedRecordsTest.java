@@ -46,7 +46,7 @@ final class RemovedRecordsTest extends TwoWriters {
 
         ann.update(Shelf.class, it -> new Shelf(Map.of("b", new Box("tacks", 1, 1)), Optional.empty()));
         assertEquals(
-                Set.of(Path.of(Kind.DOCUMENT, "boxes", "a"), Path.of(Kind.DOCUMENT, "spare")),
+                Set.of(FieldPath.of(Kind.DOCUMENT, "boxes", "a"), FieldPath.of(Kind.DOCUMENT, "spare")),
                 ann.hiddenParts(Shelf.class).keySet());
         assertEquals(Map.of("label", "pins", "width", 5), ann.toMap().get("spare"));
 

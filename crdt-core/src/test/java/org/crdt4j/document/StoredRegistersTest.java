@@ -121,7 +121,7 @@ final class StoredRegistersTest extends TwoWriters {
         ann.write(new Counted("Gull", 0));
         assertAgreeOn(new Counted("Gull", 0));
         assertEquals(
-                Set.of(Path.of(Kind.REGISTER, "part")),
+                Set.of(FieldPath.of(Kind.REGISTER, "part")),
                 ann.hiddenParts(Counted.class).keySet());
     }
 

@@ -22,7 +22,7 @@ final class UnreadFieldsTest extends TwoWriters {
     record Tool(int id, String maker) {}
 
     private static void assertReported(
-            ReplicatedDocument document, Class<? extends Record> type, int lines, Path... paths) {
+            ReplicatedDocument document, Class<? extends Record> type, int lines, FieldPath... paths) {
         List<String> logged = LoggedAdvice.during(() -> document.read(type));
         assertEquals(lines, logged.size(), logged::toString);
         assertEquals(
@@ -39,7 +39,7 @@ final class UnreadFieldsTest extends TwoWriters {
         ann.update(Numbered.class, it -> new Numbered(it.number(), "Bolt"));
 
         assertEquals(
-                Set.of(Path.of(Kind.REGISTER, "id")),
+                Set.of(FieldPath.of(Kind.REGISTER, "id")),
                 ann.hiddenParts(Numbered.class).keySet());
     }
 
@@ -51,7 +51,7 @@ final class UnreadFieldsTest extends TwoWriters {
         assertReported(bob, New.class, 0);
         bothHave(new Old(List.of("sand")));
 
-        assertReported(bob, New.class, 1, Path.of(Kind.REGISTER, "steps"));
+        assertReported(bob, New.class, 1, FieldPath.of(Kind.REGISTER, "steps"));
         bob.write(new New(List.of()));
         assertEquals(new Old(List.of("sand")), bob.read(Old.class));
     }
@@ -67,9 +67,9 @@ final class UnreadFieldsTest extends TwoWriters {
                 ann,
                 New.class,
                 2,
-                Path.of(Kind.REGISTER, "spare", "maker"),
-                Path.of(Kind.REGISTER, "tools", "2", "maker"),
-                Path.of(Kind.SET, "tags"));
+                FieldPath.of(Kind.REGISTER, "spare", "maker"),
+                FieldPath.of(Kind.REGISTER, "tools", "2", "maker"),
+                FieldPath.of(Kind.SET, "tags"));
     }
 
     @Test
@@ -83,7 +83,11 @@ final class UnreadFieldsTest extends TwoWriters {
         ann.write(new Old(Map.of("nails", 3), Map.of("saw", new Tool(1, "Acme"))));
 
         assertReported(
-                ann, New.class, 2, Path.of(Kind.REGISTER, "stock", "nails"), Path.of(Kind.DOCUMENT, "tools", "saw"));
+                ann,
+                New.class,
+                2,
+                FieldPath.of(Kind.REGISTER, "stock", "nails"),
+                FieldPath.of(Kind.DOCUMENT, "tools", "saw"));
     }
 
     @Test

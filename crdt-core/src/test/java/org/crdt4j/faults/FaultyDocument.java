@@ -10,9 +10,9 @@ import org.crdt4j.document.DocumentLawsTest;
 import org.crdt4j.document.DocumentLawsTest.Op;
 import org.crdt4j.document.DocumentLawsTest.Verb;
 import org.crdt4j.document.Field;
+import org.crdt4j.document.FieldPath;
 import org.crdt4j.document.FieldStore;
 import org.crdt4j.document.Kind;
-import org.crdt4j.document.Path;
 import org.crdt4j.document.Place;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.testkit.Subject;
@@ -22,7 +22,7 @@ final class FaultyDocument {
 
     private FaultyDocument() {}
 
-    static Subject<Document, Causal<DotMap<Field, KeyStore<FieldStore>>>, MapChange<Path, Optional<Object>>, Op>
+    static Subject<Document, Causal<DotMap<Field, KeyStore<FieldStore>>>, MapChange<FieldPath, Optional<Object>>, Op>
             subject(Fault fault) {
         return Subject.of(
                         Document.type(),

@@ -25,8 +25,8 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.FieldPath;
 import org.crdt4j.document.Kind;
-import org.crdt4j.document.Path;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.InsufficientRightsException;
@@ -73,7 +73,7 @@ class ColumnTest {
         for (int step = 0; step < 20; step++) {
             int at = step % rows.length;
             Column<T> place = places.get(at % 2);
-            byte[] unused = place.update(rows[at], rolledBack -> subject.change(rolledBack, random));
+            byte[] _ = place.update(rows[at], rolledBack -> subject.change(rolledBack, random));
             rows[at] = place.update(rows[at], change);
             if (random.nextBoolean()) {
                 rows[at] = place.merge(rows[at], rows[random.nextInt(rows.length)]);
@@ -265,7 +265,7 @@ class ColumnTest {
         assertEquals(Optional.of(new Member("Ann", "rowing")), here.read(edited).find(Member.class));
         assertEquals(Optional.empty(), here.read(deleted).find(Member.class));
         assertEquals(
-                Set.of(Path.of(Kind.REGISTER, "club")),
+                Set.of(FieldPath.of(Kind.REGISTER, "club")),
                 here.read(row).hiddenParts(Renamed.class).keySet());
     }
 }

@@ -153,7 +153,8 @@ class PlainLawsTest {
         document.at("visits").increment(2);
         assertEquals(
                 "[{'first':'Ann'},['tea'],{'visits':2},0,null]",
-                json.writeValueAsString(List.of(names, cart, document, new OpPnCounter(), new MaxRegister<Long>()))
+                json.writeValueAsString(List.of(
+                                names, cart, document, OpPnCounter.type().create(), new MaxRegister<Long>()))
                         .replace('"', '\''));
     }
 

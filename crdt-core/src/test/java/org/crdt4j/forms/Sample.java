@@ -52,7 +52,7 @@ record Sample(String name, Object instance, Consumer<Object> check) {
 
     /* The tree has positions in its log and before it. */
     private static void addOutline(List<Sample> samples) {
-        var author = new OpReplica<>(new MovableTree<Product, String>(), ReplicaId.of(1), PlainTypes.clock());
+        var author = new OpReplica<>(MovableTree.<Product, String>type().create(), ReplicaId.of(1), PlainTypes.clock());
         author.update(tree -> tree.addTop(new Product(1)));
         samples.add(equal(
                 "outline",
@@ -67,7 +67,7 @@ record Sample(String name, Object instance, Consumer<Object> check) {
     }
 
     private static Sample waitingReplica() {
-        var author = new OpReplica<>(new OpPnCounter(), ReplicaId.of(1), PlainTypes.clock());
+        var author = new OpReplica<>(OpPnCounter.type().create(), ReplicaId.of(1), PlainTypes.clock());
         var waiting = new OpReplica<>(OpPnCounter.type());
         byte[] first = waiting.encode(author.update(OpPnCounter::increment));
         waiting.receive(author.update(OpPnCounter::increment));

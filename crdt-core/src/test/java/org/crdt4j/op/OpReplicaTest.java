@@ -140,9 +140,9 @@ class OpReplicaTest {
 
     @Test
     void treeThatWasJoinedWithoutItsTime_canBeChangedWithASlowClock() {
-        var author = new OpReplica<>(new MovableTree<Integer, String>(), delivery(1, 100));
+        var author = new OpReplica<>(MovableTree.<Integer, String>type().create(), delivery(1, 100));
         author.update(tree -> tree.addTop(1));
-        var joiner = new OpReplica<>(new MovableTree<Integer, String>(), delivery(2, 90));
+        var joiner = new OpReplica<>(MovableTree.<Integer, String>type().create(), delivery(2, 90));
         joiner.object().join(author.object().state());
 
         author.receive(joiner.update(tree -> tree.remove(1)));

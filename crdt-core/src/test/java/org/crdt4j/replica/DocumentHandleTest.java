@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.document.FieldPath;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.OrElse;
-import org.crdt4j.document.Path;
 import org.crdt4j.document.Policy;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class DocumentHandleTest {
     void document_keepsWhatBothChanged() {
         ReplicatedDocument inEu = eu.document("ann");
         ReplicatedDocument inUs = us.document("ann");
-        List<Set<Path>> added = new ArrayList<>();
+        List<Set<FieldPath>> added = new ArrayList<>();
         inUs.onChange(event -> added.add(event.change().added().keySet()));
         inEu.write(new Profile("Ann", 1, Set.of("tea")));
         Talk.exchange(eu, us);
@@ -49,7 +49,10 @@ class DocumentHandleTest {
         }
         assertEquals(inEu.toString(), inUs.toString());
         assertEquals(
-                Set.of(Path.of(Kind.REGISTER, "name"), Path.of(Kind.COUNTER, "visits"), Path.of(Kind.SET, "tags")),
+                Set.of(
+                        FieldPath.of(Kind.REGISTER, "name"),
+                        FieldPath.of(Kind.COUNTER, "visits"),
+                        FieldPath.of(Kind.SET, "tags")),
                 added.get(0));
         inUs.clear();
         Talk.exchange(eu, us);

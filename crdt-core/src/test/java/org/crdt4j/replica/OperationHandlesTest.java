@@ -219,7 +219,7 @@ class OperationHandlesTest {
         OpType<OpPnCounter, OpPnCounter.Add, Sums> votes = new OpType<>(
                 "votes",
                 OpPnCounter.type().bottom(),
-                OpPnCounter::new,
+                OpPnCounter.type()::create,
                 OpPnCounter.type().format(),
                 OpPnCounter.type().stateFormat());
         eu.operations("votes", votes).update(OpPnCounter::increment);

@@ -29,8 +29,8 @@ import org.crdt4j.crdt.RichTextChange;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.document.FieldPath;
 import org.crdt4j.document.Kind;
-import org.crdt4j.document.Path;
 import org.crdt4j.log.Reservation;
 import org.crdt4j.log.Reservations;
 import org.crdt4j.op.OpAddWinsSet;
@@ -218,7 +218,8 @@ final class ReplacedReplicaTest {
                         objects -> objects.mapOf("o", AddWinsSet.<String>type()),
                         (map, word) -> map.update("k", set -> set.add(word))));
         assertEquals(
-                List.of(new MapChange<>(Map.of(), Map.of(Path.of(Kind.SET, "a", "b"), Optional.of(SWAPPED)), Map.of())),
+                List.of(new MapChange<>(
+                        Map.of(), Map.of(FieldPath.of(Kind.SET, "a", "b"), Optional.of(SWAPPED)), Map.of())),
                 heard(
                         objects -> objects.document("o"),
                         (document, word) ->
@@ -228,9 +229,9 @@ final class ReplacedReplicaTest {
                         Map.of(),
                         Map.of(),
                         Map.of(
-                                Path.of(Kind.DOCUMENT, "a"),
+                                FieldPath.of(Kind.DOCUMENT, "a"),
                                 Optional.empty(),
-                                Path.of(Kind.COUNTER, "a", "n"),
+                                FieldPath.of(Kind.COUNTER, "a", "n"),
                                 Optional.of(count(1, 0))))),
                 heard(
                         objects -> objects.document("o"),

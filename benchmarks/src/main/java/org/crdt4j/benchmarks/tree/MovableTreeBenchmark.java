@@ -41,7 +41,7 @@ public class MovableTreeBenchmark {
     @State(Scope.Thread)
     public static class Fresh {
 
-        MovableTree<Integer, String> tree = new MovableTree<>();
+        MovableTree<Integer, String> tree = MovableTree.<Integer, String>type().create();
 
         /** Copies it before each invocation. */
         @Setup(Level.Invocation)
@@ -90,8 +90,8 @@ public class MovableTreeBenchmark {
         private static final int MANY = 10_000;
 
         final SplittableRandom random = new SplittableRandom(23);
-        private OpReplica<MovableTree<Integer, String>, TreeOperation<Integer, String>> replica =
-                new OpReplica<>(new MovableTree<>(), ReplicaId.of(1), new HybridClock(() -> Instant.EPOCH));
+        private OpReplica<MovableTree<Integer, String>, TreeOperation<Integer, String>> replica = new OpReplica<>(
+                MovableTree.<Integer, String>type().create(), ReplicaId.of(1), new HybridClock(() -> Instant.EPOCH));
         private long millis = 2_000_000;
         private int made;
 

@@ -225,7 +225,7 @@ class EarlierValuesTest {
                 OpPnCounter.type().format(),
                 OpPnCounter.type().stateFormat());
 
-        private final OpPnCounter counter = new OpPnCounter();
+        private final OpPnCounter counter = OpPnCounter.type().create();
 
         OpPnCounter.Add raise(long amount) {
             return counter.increment(amount);
