@@ -230,4 +230,37 @@ final class CloseTest {
         assertTrue(one.line().isClosed());
         assertEquals(List.of(), errors);
     }
+
+    @Test
+    void aRunningListener_mayInitializeAndListSpaces_butNoOtherThread() {
+        Running one = processes.start(new Line(database).deaf(), builder -> builder);
+        Space ann = one.space("ann");
+        CompletableFuture<Void> busy = new CompletableFuture<>();
+        CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
+        CompletableFuture<Void> hasReturned = new CompletableFuture<>();
+        ann.set("items").onChange(change -> {
+            busy.complete(null);
+            done(mayGoOn);
+            try {
+                ann.initialize(defaults -> defaults.set("steps").add("pack"));
+                one.spaces().list("", "", 9).forEach(ann.set("seen")::add);
+            } finally {
+                hasReturned.complete(null);
+            }
+        });
+        add(processes.start().space("ann"), "milk");
+        ann.refresh();
+        done(busy);
+        int renewals = one.line().calls("append");
+
+        CompletableFuture<Boolean> closed = closeInAThread(one, hasReturned);
+        until(() -> one.line().calls("append") > renewals);
+        assertThrows(IllegalStateException.class, () -> one.spaces().list("", "", 9));
+        mayGoOn.complete(null);
+
+        assertTrue(done(closed));
+        Space stored = processes.start().space("ann");
+        assertEquals(Set.of("pack"), stored.set("steps").snapshot());
+        assertEquals(Set.of("ann"), stored.set("seen").snapshot());
+    }
 }
