@@ -265,7 +265,7 @@ final class WaitingUploadsTest {
         devices.access.put("ann stock", Access.NONE);
         released.complete(null);
 
-        tickUntil(() -> hasFrame(ann, new Frame.Declined("stock", Frame.Why.NO_ACCESS)::equals));
+        tickUntil(() -> hasFrame(ann, new Frame.Declined("stock", Frame.Why.LATER)::equals));
         assertFalse(hasFrame(
                 ann,
                 frame -> frame instanceof Frame.State state && state.space().equals("stock")));

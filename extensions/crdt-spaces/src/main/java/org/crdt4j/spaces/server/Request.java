@@ -35,6 +35,9 @@ final class Request {
     private final SerialQueue queue;
     private final UploadTurn turn;
 
+    /* null if the user has access */
+    private final @Nullable Denial denial;
+
     /* null once it is being taken, or was given up */
     private final AtomicReference<Frame.@Nullable Sync> frame;
 
@@ -54,7 +57,7 @@ final class Request {
         turn = new UploadTurn(hub.spaces, bytesToDecode(sync, slice));
         exchange = new Exchange(hub, watch, turn, slice);
         delivery = new Delivery(hub, watch.session, held, queue.coalescing(() -> attempt(this::answer)));
-        exchange.admit(sync);
+        denial = exchange.admit(sync);
     }
 
     /* An upload in slices is decoded with its last one. */
@@ -67,7 +70,24 @@ final class Request {
     }
 
     void begin() {
-        queue.execute(() -> attempt(turn.isNeeded() ? this::awaitTurn : this::take));
+        if (denial == null) {
+            queue.execute(() -> attempt(turn.isNeeded() ? this::awaitTurn : this::take));
+        } else {
+            boolean unused = dropFrame(); // at once, so that the upload holds up no later message
+            queue.execute(() -> attempt(() -> deny(denial)));
+        }
+    }
+
+    /* A client limits the bytes of its unanswered uploads. Its next request has none, and may wait for the space. */
+    private void deny(Denial denied) {
+        if (turn.isNeeded() && hub.spaces.isInUse(watch.space)) {
+            throw Exchange.Decline.later(Kind.NO_ACCESS, "the user has no access, and the space is busy at the server");
+        }
+        Shortage.whenDone(
+                denied.check(),
+                (done, failure) -> reply.completeExceptionally(
+                        failure == null ? new Exchange.Decline(Frame.Why.NO_ACCESS) : notStored()),
+                watch.session.abort);
     }
 
     /* It first waits for an update that is under way, so that the uploads for other spaces do not wait for that too. */

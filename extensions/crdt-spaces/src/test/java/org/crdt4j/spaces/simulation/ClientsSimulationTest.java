@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * decides what happens when; keys and identities are drawn by the product, so a rare failure may need some runs.
  *
  * <p>Two servers and three clients meet lost frames, killed and closed processes, changed rights and dates, deletions and restores, also with the old
- * replica IDs. Nothing confirmed may be lost, no removal may be undone, and no frame may exceed the rights of its user. A seed also draws
+ * replica IDs or with lost rights. Nothing confirmed may be lost, no removal may be undone, and no frame may exceed the rights of its user. A seed also draws
  * an upload rule, {@code initialize}, {@code timeToLive} and {@code forgetAfter}.
  */
 @Tag("slow")
@@ -56,6 +56,7 @@ final class ClientsSimulationTest {
             assertTrue(counts.get("frames with words") > 10 * stories, "the guard cannot read the frames");
             assertTrue(counts.getOrDefault("slices of large transactions", 0) > 0, "no transaction exceeds a message");
             assertTrue(counts.getOrDefault("shutdowns with unconfirmed changes", 0) > 0, "no shutdown has work to do");
+            assertTrue(counts.getOrDefault("copies kept without access", 0) > 0, "no restore loses a right");
         }
     }
 

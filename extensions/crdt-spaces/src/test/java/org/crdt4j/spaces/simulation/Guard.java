@@ -8,6 +8,7 @@ import java.util.Set;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.SyncReason;
 
 /** Reads all that a server sends on one connection, and compares it with the rights that the user has at that moment. */
 final class Guard {
@@ -15,6 +16,9 @@ final class Guard {
     private final World world;
     private final String user;
     private final Set<String> uploading = new HashSet<>();
+
+    /* The spaces whose next answer tells a denied device to keep its copy. That device has to ask again from time to time. */
+    private final Set<String> kept = new HashSet<>();
     private List<String> watched = List.of();
 
     Guard(World world, String user) {
@@ -43,7 +47,11 @@ final class Guard {
         }
         Frame frame = Frames.decode(message);
         world.note(() -> "  to " + user + ": " + frame);
-        if (frame instanceof Frame.State || frame instanceof Frame.Declined) {
+        if (frame instanceof Frame.Reason why && why.reason().kind() == SyncReason.Kind.NO_ACCESS) {
+            kept.add(why.space());
+            world.count("copies kept without access");
+        } else if (frame instanceof Frame.State
+                || (frame instanceof Frame.Declined declined && !kept.remove(declined.space()))) {
             world.answeredAt = world.agenda.now();
         }
         if (frame instanceof Frame.State state) {
@@ -63,6 +71,9 @@ final class Guard {
         } else if (frame instanceof Frame.Declined declined) {
             uploading.remove(declined.space());
             world.count("declined: " + declined.why());
+            if (declined.why() == Frame.Why.NO_ACCESS) {
+                world.model.denied(user, declined.space());
+            }
         } else if (frame instanceof Frame.Tags tags) {
             tags.groups().forEach((group, values) -> {
                 for (int index = 0; index < values.size(); index++) {

@@ -117,6 +117,17 @@ final class Model {
         return mayDrop.contains(user + " " + space);
     }
 
+    /** A server has told a device to delete a space. It thereby promises again what it has confirmed to that device. */
+    void denied(String user, String space) {
+        long now = moment();
+        of(space)
+                .filter(edit -> edit.author.equals(user) && edit.storedAt != NEVER && !edit.deviceIsExcused)
+                .forEach(edit -> {
+                    edit.storedAt = now;
+                    edit.serverIsExcused = false;
+                });
+    }
+
     void deleted(String space, Set<String> stored) {
         long now = moment();
         of(space).forEach(edit -> {

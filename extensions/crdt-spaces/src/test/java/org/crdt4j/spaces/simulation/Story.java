@@ -17,6 +17,7 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.sync.Access;
 import org.crdt4j.spaces.sync.SpaceSync;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncStatus;
 
 /** Edits and mishaps that a seed chooses, then calm, then the verdict. */
@@ -74,6 +75,8 @@ final class Story {
     private final boolean forgetsTheStep;
 
     private boolean hasForgottenTheStep;
+    private boolean hasLostRights;
+    private boolean keepsACopy;
     private int restores;
 
     /** Creates a story. One about restores always has them, and an operator who may forget the step. */
@@ -358,7 +361,9 @@ final class Story {
         if (hasForgottenTheStep) {
             return;
         }
-        hasForgottenTheStep = forgetsTheStep && world.agenda.random("operator").nextInt(3) > 0;
+        hasForgottenTheStep = forgetsTheStep
+                && !hasLostRights
+                && world.agenda.random("operator").nextInt(3) > 0;
         long backup = backup();
         List<World.Server> stopped = world.servers.stream()
                 .filter(server -> random.nextInt(3) > 0 || hasForgottenTheStep)
@@ -382,9 +387,27 @@ final class Story {
         }
         model.databaseRestored(backup);
         restores++;
+        maybeLoseRights();
         world.devices.forEach(device -> World.SPACES.forEach(space -> model.allowDrop(device.name, space)));
         world.wires.forEach(wire -> wire.sent.clear());
         stopped.forEach(World.Server::start);
+    }
+
+    /* The rights are in the restored database too. A story with the forgotten step has no revocation, as changeRights explains. */
+    private void maybeLoseRights() {
+        SplittableRandom choice = world.agenda.random("lost rights");
+        if (hasForgottenTheStep || choice.nextBoolean()) {
+            return;
+        }
+        hasLostRights = true;
+        world.count("restores that lose rights");
+        String space = choice.nextBoolean() ? "family" : World.SPACES.get(choice.nextInt(World.SPACES.size()));
+        for (World.Device device : world.devices) {
+            if (choice.nextInt(4) > 0) {
+                world.note(() -> "  " + device.name + " has no access to " + space);
+                model.grant(device.name, space, Access.NONE);
+            }
+        }
     }
 
     /* Nobody asks for a synchronisation: all has to come by itself. */
@@ -407,7 +430,7 @@ final class Story {
                 String where = space + " at " + device.name + ", "
                         + device.run.space(space).sync().status();
                 switch (model.access(device.name, space)) {
-                    case NONE -> model.checkOnlyOwn(device.name, space, mine);
+                    case NONE -> checkDenied(device, space, mine);
                     case READ -> assertTrue(mine.done().containsAll(served.done()), where + " lacks something");
                     case WRITE -> assertEquals(served, mine, where);
                 }
@@ -416,7 +439,7 @@ final class Story {
         world.note(() -> "all may write");
         World.SPACES.forEach(space -> world.devices.forEach(device -> model.grant(device.name, space, Access.WRITE)));
         world.servers.forEach(server -> server.endpoint.accessChanged());
-        world.pass(20_000);
+        world.pass(keepsACopy ? 50_000 : 20_000); // such a device asks again within 30 s
         for (String space : World.SPACES) {
             Model.View served = served(space);
             for (World.Device device : world.devices) {
@@ -432,6 +455,17 @@ final class Story {
             for (int kept = model.checkPromises(space, served); kept > 0; kept--) {
                 world.count("promises kept");
             }
+        }
+    }
+
+    private void checkDenied(World.Device device, String space, Model.View mine) {
+        SpaceSync sync = device.run.space(space).sync();
+        if (restores > 0
+                && sync.status().state() == SyncStatus.State.OFFLINE
+                && sync.report().hasReason(SyncReason.Kind.NO_ACCESS)) {
+            keepsACopy = true;
+        } else {
+            model.checkOnlyOwn(device.name, space, mine);
         }
     }
 

@@ -387,7 +387,7 @@ final class HostileClientTest {
         eve.unread.set(0);
         server.endpoint().tick(); // only one, or the time of the server could come first
         until(() -> !eve.received.isEmpty());
-        assertEquals(new Frame.Declined("list", Frame.Why.NO_ACCESS), eve.received.element());
+        assertEquals(new Frame.Declined("list", Frame.Why.LATER), eve.received.element());
     }
 
     @Test

@@ -60,11 +60,11 @@ final class WorkAfterRestoreTest {
 
     private void revokeAndGrant(Device ann, Server restored) {
         devices.access.put("ann s", Access.NONE);
-        ann.cable().leadTo(restored.endpoint());
+        ann.cable().leadTo(server.endpoint());
         ann.goOnline();
         ann.await("s", SyncStatus.State.DENIED);
         devices.access.clear();
-        ann.synced("s");
+        ann.syncedAt(restored, "s");
     }
 
     @Test
@@ -108,6 +108,11 @@ final class WorkAfterRestoreTest {
         ann.cable().leadTo(serverOf(backup).endpoint());
         ann.goOnline();
         done(space.sync().confirm(() -> space.set("tools").add("tape")));
+        ann.goOffline("s");
+        ann.cable().leadTo(server.endpoint()); // only a server that has the notes lets the device delete the space
+        int entries = database.read("s", 0).entries().size();
+        ann.goOnline();
+        Line.until(() -> database.read("s", 0).entries().size() > entries);
         ann.goOffline("s");
         space.sync().setAside().get(0).discard();
         stored(space, () -> space.set("tools").add("saw"));
