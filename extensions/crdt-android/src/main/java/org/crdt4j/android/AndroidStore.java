@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * may be restored from a backup or copied to another device while it is closed, since each opening writes under a new identity. After a restore,
  * the {@linkplain #feed feed} goes on with the next commit, and reports the restored spaces only to a reader that starts at 0.
  *
+ * <p><b>If a file is copied before its first sign-in, only one of the copies may sign in.</b> Otherwise the server gets their common changes
+ * twice: counts are doubled, and so are the items of lists and the characters of texts.
+ *
  * <p>A process that is killed frees the file at once. A large value or snapshot is stored in parts, since Android cannot read a row
  * of several megabytes. When a space leaves the device, its content is overwritten and the file shrinks. {@code JdbcStore} cannot
  * read the file.
