@@ -19,6 +19,8 @@ import org.crdt4j.threads.ThreadFailure;
 import org.crdt4j.threads.Workers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link YEditors#accessChanged} while other calls of the access function are under way. */
 final class AccessChangedTest {
@@ -82,14 +84,15 @@ final class AccessChangedTest {
         done(CompletableFuture.runAsync(editors::accessChanged, threads));
         earlier.complete(YGrant.write("ann"));
 
-        assertEquals(List.of("no access to this document"), done(done(ann)).read().events);
+        assertEquals(YSession.RECONNECT, done(done(ann)).closeCode);
+        assertEquals(List.of(), done(done(ann)).read().events);
         assertEquals(0, editors.sessions("notes"));
     }
 
     @Test
-    void anAnswerThatWasOvertakenIsIgnored() {
-        access = request -> YGrant.write("ann");
-        Page ann = done(open("ann")).saved();
+    void aGrantThatWasOvertakenLetsNoReaderWrite() {
+        access = request -> YGrant.read("ann");
+        Page ann = done(open("ann"));
         CompletableFuture<CompletableFuture<Void>> slow = new CompletableFuture<>();
         CompletableFuture<YGrant> earlier = holdNextCall(
                 () -> slow.complete(CompletableFuture.runAsync(editors::accessChanged, threads)), YGrant.read("ann"));
@@ -98,9 +101,62 @@ final class AccessChangedTest {
         done(done(slow));
 
         ann.type("Hello");
-        assertEquals(List.of("read-write", "readonly"), ann.read().events);
+        assertEquals(List.of("readonly"), ann.read().events);
         assertEquals(
                 "",
+                editors.document("notes")
+                        .read(document -> document.text("notes").value()));
+    }
+
+    @Test
+    void aLowerAnswerThatWasOvertakenIsIgnored() {
+        access = request -> YGrant.write("ann");
+        Page ann = done(open("ann")).saved();
+        CompletableFuture<CompletableFuture<Void>> slow = new CompletableFuture<>();
+        CompletableFuture<YGrant> earlier = holdNextCall(
+                () -> slow.complete(CompletableFuture.runAsync(editors::accessChanged, threads)), YGrant.write("ann"));
+        editors.accessChanged();
+        earlier.complete(YGrant.read("ann"));
+        done(done(slow));
+
+        ann.type("Hello");
+        assertEquals(List.of("read-write"), ann.saved().events);
+        assertEquals(0, ann.closeCode);
+        assertEquals(
+                "Hello",
+                editors.document("notes")
+                        .read(document -> document.text("notes").value()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEditorWhoseFirstTokenHasExpiredComesAgain_andOnlyTheRevokedOneLosesAccess(boolean isPublic) {
+        Set<String> valid = ConcurrentHashMap.newKeySet();
+        valid.addAll(List.of("ann 1", "bob 1", "cy 1"));
+        YGrant withoutAToken = isPublic ? YGrant.read("guest") : YGrant.none();
+        access = request -> valid.contains(request.token()) ? YGrant.write(request.token()) : withoutAToken;
+        Page ann = done(open("ann 1")).saved();
+        Page bob = done(open("bob 1")).saved();
+        Page cy = done(open("cy 1")).saved();
+        valid.removeAll(List.of("ann 1", "bob 1"));
+        valid.add("ann 2");
+        ann.token = "ann 2";
+
+        editors.accessChanged("notes");
+
+        assertEquals(
+                List.of(YSession.RECONNECT, YSession.RECONNECT, 0),
+                List.of(ann.closeCode, bob.closeCode, cy.closeCode));
+        for (Page page : List.of(ann, bob)) {
+            page.leave();
+            page.type(page.token);
+            page.connect(editors);
+        }
+        assertEquals("ann 2", ann.saved().text());
+        bob.until(() -> bob.events.contains(isPublic ? "readonly" : "no access to this document"));
+        assertEquals(0, bob.closeCode);
+        assertEquals(
+                "ann 2",
                 editors.document("notes")
                         .read(document -> document.text("notes").value()));
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.socket.Handshake;
@@ -89,6 +90,21 @@ final class SocketLoginTest implements SocketConnection {
         editors.tick();
         assertEquals(YSession.RECONNECT, closeCode);
         assertEquals(0, editors.sessions("notes"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lessAccessForThePrincipalAlone_isFinalWithoutAReconnection(boolean mayRead) {
+        AtomicReference<YGrant> grant = new AtomicReference<>(YGrant.write("ann"));
+        connect(() -> "ann", request -> grant.get());
+        sendToken("notes", "");
+        grant.set(mayRead ? YGrant.read("ann") : YGrant.none());
+
+        editors.accessChanged();
+
+        assertEquals(0, closeCode);
+        assertEquals(mayRead ? 1 : 0, editors.sessions("notes"));
+        assertEquals("", type("a"));
     }
 
     @Test
