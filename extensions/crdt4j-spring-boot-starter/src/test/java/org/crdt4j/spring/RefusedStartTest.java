@@ -126,8 +126,14 @@ final class RefusedStartTest {
     }
 
     @Test
-    void propertyThatAnotherRefersTo_andAnUnknownArgument_stopNoStart() throws IOException {
+    void unknownArgument_isRefusedByName() {
+        String message = refusalOf(StarterTest.Nothing.class, "crdt4j.storage.dir=data", "crdt4j.node.seed=a:1");
+        assertTrue(message.contains("crdt4j.storage.dir") && message.contains("crdt4j.node.seed"), message);
+    }
+
+    @Test
+    void propertyThatAnotherRefersTo_stopsNoStart() throws IOException {
         String file = fileWith("crdt4j: {stage: test, node.cluster: 'shop-${crdt4j.stage}', forgetAfter: 30d}");
-        assertTrue(startsWithData(StarterTest.Nothing.class, file, "crdt4j.version=2"));
+        assertTrue(startsWithData(StarterTest.Nothing.class, file));
     }
 }

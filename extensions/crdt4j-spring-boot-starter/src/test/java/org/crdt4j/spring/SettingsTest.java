@@ -257,18 +257,46 @@ final class SettingsTest {
     }
 
     @Test
+    void mistypedStorage_isRefusedFromAnySource_unlessThereIsADirectory() {
+        for (String name : List.of(
+                "CRDT4J_STORAGE_DIR",
+                "CRDT4J_STORAGEDIRECTORY",
+                "SPRING_CRDT4J_STORAGE_DIRECTORY",
+                "crdt4j.storage",
+                "crdt4j.storage.dir",
+                "crdt4j.storage-directory")) {
+            Map<String, Object> mistyped = Map.of(name, "data");
+            Environment alone = name.contains(".") ? environment(Map.of(), mistyped) : environment(mistyped, Map.of());
+            String message = assertThrows(SettingException.class, () -> SettingsCheck.refuseUnknown(alone))
+                    .getMessage();
+            assertTrue(message.contains(name), message);
+
+            Environment stored = environment(mistyped, Map.of("crdt4j.storage.directory", "data"));
+            SettingsCheck.refuseUnknown(stored);
+            assertTrue(SettingsCheck.earlyWarnings(stored).toString().contains(name), name);
+        }
+    }
+
+    @Test
+    void namesOfOtherTools_stopNoStart() {
+        Environment environment = environment(
+                Map.of("CRDT4J_STORAGE_SERVICE_HOST", "10.0.0.1", "CRDT4J_STORAGE_PORT", "tcp://10.0.0.1:80"),
+                Map.of("crdt4j.version", "3"));
+        SettingsCheck.refuseUnknown(environment);
+        assertEquals(1, SettingsCheck.earlyWarnings(environment).size());
+    }
+
+    @Test
     void application_startsAndWarns() {
         try (Warnings log = new Warnings();
                 ConfigurableApplicationContext application = Application.start(
                         StarterTest.Nothing.class,
                         Warnings.ON,
                         "spring.main.lazy-initialization=true",
-                        "crdt4j.storage.dir=data",
                         "crdt4j.cache.enabled=true",
                         "crdt4j.cache.time-to-live-of.shop:rates=0s",
                         "spring.cache.cache-names=shop:rates",
                         "spring.cache.caffeine.spec=maximumSize=1")) {
-            log.assertCount(1, "crdt4j.storage.dir is unknown");
             log.assertCount(1, "spring.cache.caffeine.spec is ignored");
             log.assertCount(0, "cache-names");
             log.assertCount(1, "reach no other instance");
@@ -307,14 +335,14 @@ final class SettingsTest {
                             Warnings.ON,
                             "crdt4j.node.join-only=true",
                             "crdt4j.spaces.enabled=true",
-                            "crdt4j.spaces.keep-history=true",
-                            "spring.crdt4j.storage.directory=data")
+                            "crdt4j.spaces.keep-history=true")
                     .close();
             log.assertCount(1, "crdt4j.node.join-only does not apply");
             log.assertCount(1, "crdt4j.spaces.keep-history does not apply");
-            log.assertCount(1, "spring.crdt4j.storage.directory has no effect");
-            log.assertTotal(3);
+            log.assertTotal(2);
         }
+        Environment environment = environment(Map.of("SPRING_CRDT4J_NAME", "shop"), Map.of());
+        assertTrue(warningsOf(environment).toString().contains("SPRING_CRDT4J_NAME has no effect"));
     }
 
     static class Discovery {

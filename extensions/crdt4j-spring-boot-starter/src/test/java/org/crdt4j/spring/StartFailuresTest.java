@@ -76,14 +76,13 @@ final class StartFailuresTest {
     }
 
     @Test
-    void unknownProperty_isLoggedBeforeTheFailure() {
+    void unknownSystemProperty_isLoggedBeforeTheFailure() {
+        System.setProperty("crdt4j.node.secret", SECRET);
         try (Warnings log = new Warnings()) {
-            assertFails(
-                    "neither a secret nor TLS",
-                    "crdt4j.node.secrets",
-                    "crdt4j.node.listen=0.0.0.0:0",
-                    "crdt4j.node.secret=" + SECRET);
+            assertFails("neither a secret nor TLS", "crdt4j.node.secrets", "crdt4j.node.listen=0.0.0.0:0");
             log.assertCount(1, "crdt4j.node.secret is unknown");
+        } finally {
+            System.clearProperty("crdt4j.node.secret");
         }
     }
 
