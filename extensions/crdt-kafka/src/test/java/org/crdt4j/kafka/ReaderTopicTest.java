@@ -81,6 +81,43 @@ final class ReaderTopicTest {
         assertTrue(readers.pollFor(20).startsWith("WRONG_TOPIC"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void recordsWait_untilTheBrokersTellTheId(boolean isCreatedAgain) {
+        var sold = counter("silent " + isCreatedAgain);
+        sell(partition, 10);
+        readers.open(topic, sold);
+        readers.pollFor(21);
+        topic.answersInTime = false;
+        if (isCreatedAgain) {
+            topic.createAgain();
+        }
+        sell(partition, 14);
+        try (Logged log = new Logged("'" + sold.name() + "'")) {
+            assertEquals("", readers.pollFor(50));
+            assertEquals(10L, sold.value());
+            assertEquals(1, log.lines().size(), log.lines()::toString);
+        }
+
+        topic.answersInTime = true;
+
+        assertEquals(isCreatedAgain, readers.pollFor(30).startsWith("WRONG_TOPIC"));
+        assertEquals(isCreatedAgain ? 10L : 24L, sold.value());
+    }
+
+    @Test
+    void brokersWithoutIds_holdUpNoRecord() {
+        var sold = counter("moved");
+        sell(partition, 10);
+        readers.open(topic, sold);
+        readers.pollFor(21);
+        topic.id = Uuid.ZERO_UUID;
+        sell(partition, 4);
+
+        assertEquals("", readers.pollFor(20));
+        assertEquals(14L, sold.value());
+    }
+
     @Test
     void emptyTopic_mayBeCreatedAgain() {
         try (Logged log = new Logged("'empty'")) {
