@@ -16,6 +16,9 @@ final class Maintenance implements Runnable {
 
     private static final long PAUSE_MILLIS = 200;
     private static final long EXPIRE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /* The pause between two searches for sample names grows with the number of names, so that their average cost does not. */
+    private static final int SAMPLED_NAMES_A_SECOND = 1_000;
     private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long COLLECT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -23,6 +26,10 @@ final class Maintenance implements Runnable {
     private final BundleWriter writer;
     private final Reloads reloads;
     private final SampleNames samples;
+
+    /* the names of the last search for which the pause has not passed yet */
+    private long samplingDebt;
+
     private final Warnings warnings;
     private final Runnable closeIdleClients;
     private final boolean hadEarlierProcess;
@@ -113,7 +120,10 @@ final class Maintenance implements Runnable {
     }
 
     private void storeSamples() {
-        shards.forEachWritable(samples::collect);
+        samplingDebt = Math.max(0, samplingDebt - SAMPLED_NAMES_A_SECOND);
+        if (samplingDebt == 0) {
+            shards.forEachWritable(shard -> samplingDebt += samples.collect(shard));
+        }
         samples.send();
     }
 

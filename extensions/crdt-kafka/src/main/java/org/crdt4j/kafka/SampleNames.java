@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,9 +42,10 @@ final class SampleNames {
     private final RenewedClient<Producer<byte[], byte[]>> producers;
 
     /* guarded by this */
-    private final Map<String, Integer> shards;
+    private Map<String, Integer> shards;
+    private int changes;
 
-    /* how many of the samples the topic is known to have */
+    /* how many of those changes the topic is known to have */
     private volatile int stored;
 
     private volatile boolean isSending;
@@ -51,7 +56,6 @@ final class SampleNames {
         this.layout = layout;
         this.producers = producers;
         shards = read();
-        stored = shards.size();
         shards.forEach((name, shard) -> {
             if (!layout.belongsTo(shard, name)) {
                 throw new KafkaObjectsException(
@@ -67,19 +71,26 @@ final class SampleNames {
         });
     }
 
-    /** Takes names of a shard while there is room. Objects that an earlier function has left there are no samples. */
-    void collect(Shard shard) {
-        if (layout.shards() > 1 && size() < MOST_NAMES) {
-            shard.replica.names().stream()
-                    .filter(name -> name.length() <= LONGEST_NAME && layout.belongsTo(shard.partition, name))
-                    .limit(MOST_NAMES)
-                    .forEach(name -> add(name, shard.partition));
+    /**
+     * Lets the names of a shard replace samples, so that a kind of object which appears later gets {@linkplain NameKinds its share}. Objects that
+     * an earlier function has left there are no samples.
+     *
+     * @return how many names it has looked at
+     */
+    int collect(Shard shard) {
+        if (layout.shards() == 1) {
+            return 0;
         }
+        List<String> names = shard.replica.names().stream()
+                .filter(name -> name.length() <= LONGEST_NAME && layout.belongsTo(shard.partition, name))
+                .toList();
+        add(NameKinds.sample(names, MOST_NAMES).stream().collect(toMap(name -> name, _ -> shard.partition)));
+        return names.size();
     }
 
     /** Sends new samples without waiting. If that fails, the next call sends them again. */
     void send() {
-        int count = size();
+        int count = changes();
         if (count > stored && !isSending) {
             Producer<byte[], byte[]> producer = producers.get();
             isSending = true;
@@ -98,7 +109,7 @@ final class SampleNames {
 
     /** Writes new samples, and waits until the topic has them. */
     void write() {
-        if (size() > stored) {
+        if (changes() > stored) {
             clients.write(producers, record());
         }
     }
@@ -107,19 +118,26 @@ final class SampleNames {
     Optional<ProducerRecord<byte[], byte[]>> dueWithStates(int partition) {
         if (partition != PARTITION) {
             return Optional.empty();
-        } else if (size() < MOST_NAMES) {
-            read().forEach(this::add);
         }
-        return size() == 0 ? Optional.empty() : Optional.of(record());
+        add(read()); // another instance may have seen other kinds
+        return isEmpty() ? Optional.empty() : Optional.of(record());
     }
 
-    private synchronized int size() {
-        return shards.size();
+    private synchronized boolean isEmpty() {
+        return shards.isEmpty();
     }
 
-    private synchronized void add(String name, int shard) {
-        if (shards.size() < MOST_NAMES) {
-            shards.putIfAbsent(name, shard);
+    private synchronized int changes() {
+        return changes;
+    }
+
+    private synchronized void add(Map<String, Integer> candidates) {
+        Map<String, Integer> all = new LinkedHashMap<>(shards);
+        candidates.forEach(all::putIfAbsent);
+        all.keySet().retainAll(new HashSet<>(NameKinds.sample(all.keySet(), MOST_NAMES)));
+        if (!all.equals(shards)) {
+            shards = all;
+            changes++;
         }
     }
 

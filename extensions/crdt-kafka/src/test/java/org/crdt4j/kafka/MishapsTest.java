@@ -234,6 +234,23 @@ final class MishapsTest {
     }
 
     @Test
+    void changedTogetherForAKindThatAppearedLater_isRefused() {
+        try (KafkaObjects a = builder("a").shards(2).open()) {
+            IntStream.range(0, 150).forEach(id -> a.counter("cart/" + id).increment());
+        }
+        try (KafkaObjects a = builder("a").shards(2).open()) {
+            IntStream.range(0, 10).forEach(id -> a.counter("order/" + id).increment());
+        }
+        KafkaObjectsBuilder changed =
+                builder("a").shards(2).together(object -> object.startsWith("order/") ? "orders" : object);
+
+        String message =
+                assertThrows(KafkaObjectsException.class, changed::open).getMessage();
+
+        assertTrue(message.contains("another together(...)") && message.contains("'order/"), message);
+    }
+
+    @Test
     void changedTogetherOfTopicsWithoutSamples_isAnErrorInTheLog_andACopyMovesTheObjects() throws Exception {
         UnaryOperator<String> order = object -> object.substring(0, object.indexOf('/'));
         List<String> totals =
