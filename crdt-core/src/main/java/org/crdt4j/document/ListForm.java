@@ -97,7 +97,9 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
                 }
             }
             if (items.isEmpty() && list.field(StoredItems.ORDER).isEmpty()) {
-                list.keys().forEach(field -> UnreadFields.inList(this, list, field));
+                list.keys()
+                        .forEach(field -> UnreadFields.inList(this, list, field)
+                                .ifPresent(reason -> list.addSign(OtherVersions.Sign.OTHER_KIND)));
             }
         }
         return items;

@@ -29,7 +29,7 @@ public @interface MergeByKey {
 
     /**
      * Sets one kind for the values: {@link Kind#LIST} or {@link Kind#MOVABLE_LIST} for lists, {@link Kind#TEXT} or {@link Kind#RICH_TEXT}
-     * for strings, or {@link Kind#REGISTER}. For lists of records, add {@link MergeById} instead. In a map of maps, it applies to the
+     * for strings, {@link Kind#DOCUMENT} for records, or {@link Kind#REGISTER}. For lists of records, add {@link MergeById} instead. In a map of maps, it applies to the
      * innermost values. A value that was stored as a register is still read, and stays a register until its key is removed.
      *
      * @return the kind, or none for the default of {@link MapKind#VALUES}

@@ -16,7 +16,8 @@ final class RefusalMessage {
     }
 
     static String of(Policy<?> policy, List<Document> documents) {
-        String refusal = "the constructor of " + policy.type().getName() + " refuses what the document holds. ";
+        String refusal = "the constructor of " + policy.type().getName() + " refuses what "
+                + (documents.isEmpty() ? "the document" : documents.get(0).description()) + " holds. ";
         List<String> unknown = namesOf(policy, component -> component.isUnknownIn(documents));
         if (!unknown.isEmpty()) {
             return refusal + "This version does not have the constant or the class of " + unknown
@@ -24,7 +25,10 @@ final class RefusalMessage {
         }
         List<String> absent = namesOf(policy, component -> component.lacksValue(documents));
         if (absent.isEmpty()) {
-            return refusal + "Let it accept what concurrent changes can lead to";
+            return refusal
+                    + "Let it accept what concurrent changes can lead to, or put the components that it checks together into a"
+                    + " record with @MergeAs(Kind.REGISTER). To repair the document, write a valid record over it, or change a field by"
+                    + " its path";
         }
         String remedy = RecordType.isRecord(policy.type())
                 ? ": declare a default with @OrElse or Policy.orElse, or make the component Optional."

@@ -91,6 +91,18 @@ public interface DeclaredChanges {
         return true;
     }
 
+    /** Returns whether a record is registered without a custom codec, so that the codec stores each of its components. */
+    default boolean storesComponentsOf(Class<?> type) {
+        return false;
+    }
+
+    /**
+     * Refuses a new value if its record has a component whose class cannot be stored, even if that is null or empty in this value.
+     *
+     * @param isRefused whether the codec has refused the value itself; then this only throws if it can name further classes
+     */
+    default void checkClassesOf(Object value, boolean isRefused) {}
+
     /** Returns whether a value was read with components that this version does not know. */
     default boolean hasUnknownParts(Object value) {
         return false;

@@ -132,6 +132,11 @@ public final class RecordType {
         if (isRecord(type)) {
             return JavaRecords.describe(type);
         }
+        if (SealedTypes.isSealed(type)) {
+            throw new IllegalArgumentException(
+                    type.getName() + " is a sealed type, and not a record. For a document, make it a component"
+                            + " of a record; it needs no registration there. To use it as a value, register each case");
+        }
         return DataClasses.describe(
                 type,
                 METADATA.get(type)

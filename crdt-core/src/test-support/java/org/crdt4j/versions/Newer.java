@@ -39,6 +39,7 @@ interface Newer {
 
     record Photo(String file) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Job(
             String id,
             String note,

@@ -20,6 +20,7 @@ interface Older {
         OTHER
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Job(
             String id,
             String note,

@@ -21,6 +21,7 @@ class AdviceTest {
 
     record Tagged(Set<String> tags) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Point(
             int x,
             Optional<Point> next,
@@ -42,7 +43,15 @@ class AdviceTest {
             @MergeByKey(valuesAs = Kind.REGISTER) Map<String, List<String>> registers,
             Set<List<String>> elements) {}
 
-    private final ReplicatedDocument document = Replica.builder("ann").open().document("shared");
+    private final ReplicatedDocument document = Replica.builder("ann")
+            .codec(Codec.builder()
+                    .register(Room.class, 100)
+                    .register(Floor.class, 101)
+                    .register(Tagged.class, 102)
+                    .register(Point.class, 103)
+                    .build())
+            .open()
+            .document("shared");
 
     private List<String> componentsNamedFor(Record record) {
         return LoggedAdvice.during(() -> {

@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.function.Supplier;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.EnumHistory;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,8 @@ class ChangedCasesTest {
 
         record Order(Delivery delivery, Set<Delivery> offered) {}
     }
+
+    record Offers(Set<Old.Delivery> offered) {}
 
     private static Codec.Builder histories() {
         return Codec.builder()
@@ -160,7 +164,8 @@ class ChangedCasesTest {
         Replica older = Replica.builder("older").open();
         var handle = older.document("order");
         newer.parts().uncheckedDeltasSince(older.version()).forEach(older::receive);
-        assertEquals(Set.of(new Old.Pickup()), handle.read(Old.Order.class).offered());
+        assertThrows(IncompatibleTypeException.class, () -> handle.read(Old.Order.class));
+        assertEquals(Set.of(new Old.Pickup()), handle.read(Offers.class).offered());
         older.receive(newer.capabilities());
         assertEquals(oldOrder(Old.Speed.SLOW, -1), handle.read(Old.Order.class));
     }
@@ -176,9 +181,11 @@ class ChangedCasesTest {
                 .register(Old.Site.class, 102);
         Replica older = Replica.builder("older").open();
         send(writing(adding, oldOrder(Old.Speed.SLOW, 2)), older);
+        assertThrows(
+                IncompatibleTypeException.class, () -> older.document("order").read(Old.Order.class));
         assertEquals(
                 Set.of(new Old.Pickup()),
-                older.document("order").read(Old.Order.class).offered());
+                older.document("order").read(Offers.class).offered());
     }
 
     @Test

@@ -216,7 +216,9 @@ final class DeletedRecordsTest extends TwoWriters {
 
         ann.write(read, new Logbook("Gull", Set.of("Ann", "Eve"), 5, "calm"));
         assertFalse(ann.exists());
-        assertEquals(Map.of("crew", List.of("Eve")), ann.toMap());
+        assertEquals(Map.of(), ann.toMap());
+        assertEquals(Optional.empty(), dublin.plainValue("shared"));
+        assertEquals(Set.of("Eve"), ann.read((Document it) -> it.at("crew").elements()));
         bob.write(read, new Logbook("Tern", Set.of("Ann"), 6, "calm"));
 
         assertAgreeOn(new Logbook("Tern", Set.of("Eve"), 1, ""));

@@ -243,6 +243,7 @@ final class DocumentHistoryTest {
         assertEquals(new After("Oslo", 4, Set.of(State.OPEN), "a leak"), job.read(After.class));
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Trip(String from, String to, String via) {}
 
     @Test
@@ -349,6 +350,7 @@ final class DocumentHistoryTest {
         assertEquals(new Reused(null, "Bob"), job.read(Reused.class));
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Address(String street, String city) {}
 
     record Added(String email, @MergeAs(Kind.FLAG) boolean active, Address address) {}

@@ -33,6 +33,7 @@ class DocumentRecordTest {
         BAD
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Address(@OrElse("") String street, @OrElse("") String city) {
         static final Address NOWHERE = new Address("", "");
     }
@@ -299,12 +300,14 @@ class DocumentRecordTest {
         dublin.write(moods);
         assertEquals(Optional.of("BAD"), dublin.at("mood").value());
         assertEquals(moods, dublin.read(Moods.class));
-        dublin.at("mood").assign("SUBLIME");
+        dublin.at("mood").assign("GOOD");
         dublin.at("seen").add("SUBLIME");
         dublin.at("log").assign(List.of("SUBLIME"));
         assertEquals(new Moods(Mood.GOOD, Set.of(Mood.GOOD), List.of()), dublin.read(Moods.class));
         dublin.write(new Moods(Mood.GOOD, Set.of(), List.of()));
         assertEquals(Set.of("SUBLIME"), dublin.at("seen").elements());
+        dublin.at("mood").assign("SUBLIME");
+        assertThrows(IncompatibleTypeException.class, () -> dublin.write(moods));
         assertEquals(Optional.of("SUBLIME"), dublin.at("mood").value());
     }
 
@@ -351,8 +354,10 @@ class DocumentRecordTest {
         assertEquals(Optional.of("Nowhere"), dublin.at("address", "city").value());
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Node(@OrElse("") String name, Optional<Node> next) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Endless(int number, Endless next) {}
 
     @Test
@@ -449,7 +454,7 @@ class DocumentRecordTest {
         assertTrue(dublin.read(flag).on);
         assertThrows(IllegalArgumentException.class, () -> bits.field("number", Kind.FLAG));
         assertThrows(IllegalArgumentException.class, () -> bits.field("maybe", Kind.FLAG));
-        assertEquals(0, dublin.read(bits.field("number", Kind.COUNTER)).number);
+        assertEquals(0, dublin.read(flag.field("number", Kind.COUNTER)).number);
         assertThrows(IllegalArgumentException.class, () -> bits.field("on", Kind.COUNTER));
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Documents that were written before a component got {@link MergeById} or {@link MergeByKey#valuesAs}. */
 class FormerKindsTest {
 
+    @MergeAs(Kind.DOCUMENT)
     record Task(int id, String title, boolean done) {}
 
     record OldPlan(List<Task> tasks) {}
@@ -123,8 +125,10 @@ class FormerKindsTest {
             ann.write(new House(Map.of("a", List.of(ROOF, DOOR)), Map.of("a", "blue", "c", "new")));
         });
 
-        assertEquals(new OldHouse(Map.of("a", List.of(ROOF, DOOR)), Map.of("a", "blue")), ann.read(OldHouse.class));
         assertEquals("new", ann.read(it -> it.at("texts", "c").text()));
+        assertThrows(IncompatibleTypeException.class, () -> ann.read(OldHouse.class));
+        ann.update(it -> it.at("texts", "c").remove());
+        assertEquals(new OldHouse(Map.of("a", List.of(ROOF, DOOR)), Map.of("a", "blue")), ann.read(OldHouse.class));
         assertEquals(2, lines.size(), lines::toString);
         assertTrue(lines.get(0).contains("House.rooms") && lines.get(0).contains("convert"), lines::toString);
         assertTrue(lines.get(1).contains("House.texts"), lines::toString);
@@ -135,12 +139,11 @@ class FormerKindsTest {
     record Listed(@MergeById("id") List<Task> tasks) {}
 
     @Test
-    void mapThatHasBecomeAList_isNamedInTheLog() {
+    void mapThatHasBecomeAList_isRefused() {
         ann.write(new Keyed(Map.of(1, ROOF)));
 
-        List<String> lines = LoggedAdvice.during(() -> ann.read(Listed.class));
+        Exception refusal = assertThrows(IncompatibleTypeException.class, () -> ann.read(Listed.class));
 
-        assertEquals(1, lines.size(), lines::toString);
-        assertTrue(lines.get(0).contains("Listed.tasks"), lines::toString);
+        assertTrue(refusal.getMessage().contains("Listed.tasks"), refusal::getMessage);
     }
 }

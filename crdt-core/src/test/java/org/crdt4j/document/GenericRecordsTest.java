@@ -24,8 +24,10 @@ final class GenericRecordsTest extends TwoWriters {
         LARGE
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Box(int id, String label, int weight) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Slot<V>(int id, @Nullable V content) {}
 
     record Rack<K, V>(
@@ -42,6 +44,7 @@ final class GenericRecordsTest extends TwoWriters {
         }
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record PlainSlot(int id, Box content) {}
 
     record PlainRack(
@@ -64,6 +67,7 @@ final class GenericRecordsTest extends TwoWriters {
         assertEquals(dublin.document("plain").snapshot(), ann.snapshot());
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record WholeSlot<V>(int id, @MergeAs(Kind.REGISTER) V content) {}
 
     record Numbers(Slot<Long> one, WholeSlot<List<Long>> many, Slot<Box> none) {}
@@ -81,10 +85,8 @@ final class GenericRecordsTest extends TwoWriters {
 
     record Typed(Slot<Box> box, Slot<Size> size, Merged<Box> merged) {}
 
-    record Untyped(Slot<?> box, Slot<?> size) {}
-
     @Test
-    void registeredArgument_staysWholeUnlessItIsDeclared_andTheLogSaysSo() {
+    void registeredArgument_mergesLikeAnUnregisteredOne() {
         Codec codec = Codec.builder()
                 .register(Box.class, 100)
                 .register(Size.class, 101)
@@ -97,12 +99,13 @@ final class GenericRecordsTest extends TwoWriters {
         List<String> log = LoggedAdvice.during(() -> document.write(typed));
 
         assertEquals(typed, document.read(Typed.class));
-        assertEquals(new Untyped(typed.box(), typed.size()), document.read(Untyped.class));
+        assertEquals(
+                Set.of(Kind.DOCUMENT),
+                document.read((Document it) -> it.at("box", "content").kinds()));
         assertEquals(
                 Set.of(Kind.DOCUMENT),
                 document.read((Document it) -> it.at("merged", "content").kinds()));
-        assertEquals(1, log.size(), log::toString);
-        assertTrue(log.get(0).contains("@MergeAs(Kind.DOCUMENT)"), log::toString);
+        assertEquals(List.of(), log);
     }
 
     record WholeTags(WholeSlot<Set<String>> slot) {}

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A part that its constructor refuses is left out, and the rest of the document can be read and written. */
 final class HiddenPartsTest extends TwoWriters {
 
+    @MergeAs(Kind.DOCUMENT)
     record Stay(String guest, int from, int to) {
         Stay {
             if (guest == null || from > to) {
@@ -96,6 +97,7 @@ final class HiddenPartsTest extends TwoWriters {
 
     @Test
     void remainderOfSeveralEdits_isHidden_andANewRecordTakesItsPlace() {
+        @MergeAs(Kind.DOCUMENT)
         record Address(String street, String city, String country) {
             Address {
                 Objects.requireNonNull(street);
@@ -103,6 +105,7 @@ final class HiddenPartsTest extends TwoWriters {
                 Objects.requireNonNull(country);
             }
         }
+        @MergeAs(Kind.DOCUMENT)
         record Person(Optional<Address> home) {}
         bothHave(new Person(Optional.of(new Address("Quay", "Cork", "IE"))));
         ann.write(new Person(Optional.empty()));
@@ -128,6 +131,7 @@ final class HiddenPartsTest extends TwoWriters {
     void instanceThatLacksMostComponents_isKeptIfTheyFollowItsOwn() {
         record Name(String name) {}
         record Names(Optional<Name> owner) {}
+        @MergeAs(Kind.DOCUMENT)
         record Person(String name, String mail, String phone) {
             Person {
                 Objects.requireNonNull(mail);
@@ -189,6 +193,7 @@ final class HiddenPartsTest extends TwoWriters {
         assertNotEquals(before, ann.read(rooms));
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Dish(@Nullable String name, int price) {}
 
     record Menu(@MergeByKey Map<String, Dish> dishes, Optional<Dish> special) {
@@ -302,6 +307,7 @@ final class HiddenPartsTest extends TwoWriters {
         assertAgreeOn(new LaterGuests(List.of(newer)));
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record EarlierStay(int from, int to) {}
 
     record EarlierHotel(@MergeByKey Map<String, EarlierStay> rooms, Optional<EarlierStay> suite) {}

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** A read builds only what has changed since the last one, and has the same result as a first read. */
 final class KeptRecordsTest extends TwoWriters {
 
+    @MergeAs(Kind.DOCUMENT)
     record Song(int id, String title, int plays) {
         Song {
             if (plays < 0) {

@@ -59,6 +59,7 @@ class MapsInRecordsTest extends TwoWriters {
         ann.write(new Notes(Map.of("milk", "oat")), new Notes(Map.of()));
         assertEquals(new Notes(Map.of("milk", "soy")), ann.read(Notes.class));
 
+        ann.delete();
         ann.write(new Cart(Map.of("tea", 5)));
         ann.write(new Cart(Map.of("tea", 2)), new Cart(Map.of()));
         assertEquals(new Cart(Map.of("tea", 3)), ann.read(Cart.class));

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The mark of a record shows its deletion beside any edit that leaves a register, and no reader sees the mark. */
 final class RecordMarkTest extends TwoWriters {
 
+    @MergeAs(Kind.DOCUMENT)
     record Stop(int id, String port) {}
 
     record Boat(

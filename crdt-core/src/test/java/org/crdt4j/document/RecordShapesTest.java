@@ -46,12 +46,14 @@ final class RecordShapesTest {
             @MergeAs(Kind.MOVABLE_LIST) List<String> movable,
             Set<Long> set) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Line(String product, int quantity) {
         Line {
             Objects.requireNonNull(product);
         }
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Parcel(Line first, String note) {}
 
     record Maps(
@@ -72,6 +74,7 @@ final class RecordShapesTest {
 
     record Nullables(String first, String second) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Chain(int weight, Optional<Chain> next) {}
 
     record Pile(
@@ -83,6 +86,7 @@ final class RecordShapesTest {
 
     record Piles(@MergeByKey Map<String, Pile> piles, Optional<Label> label) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Alike(int id, String name) {
         @Override
         public boolean equals(Object other) {
@@ -103,6 +107,7 @@ final class RecordShapesTest {
             @MergeById("id") List<Alike> items,
             @MergeByKey Map<String, Alike> entries) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Cell<V>(int id, V value) {}
 
     record Table<K, V>(

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** After a removal beside an edit, a nested record whose constructor accepts everything is whole or hidden. */
 final class RemovedRecordsTest extends TwoWriters {
 
+    @MergeAs(Kind.DOCUMENT)
     record Box(@Nullable String label, int width, int height) {}
 
     record Shelf(@MergeByKey Map<String, Box> boxes, Optional<Box> spare) {

@@ -113,11 +113,17 @@ final class StoredRegistersTest extends TwoWriters {
     }
 
     @Test
-    void registerBesideAFieldOfTheNewKind_orOfAnotherClass_isNotRead() {
+    void registerOfAnotherClass_isRefused() {
         bothHave(new Whole<>("Gull", 7));
-        assertAgreeOn(new Listed("Gull", List.of()));
 
-        ann.update(it -> it.at("part").increment(2));
+        assertThrows(IncompatibleTypeException.class, () -> bob.read(Listed.class));
+    }
+
+    @Test
+    void registerBesideAFieldOfTheNewKind_isNotRead() {
+        bob.write(new Counted("Gull", 2));
+        bothHave(new Whole<>("Gull", 7));
+
         ann.write(new Counted("Gull", 0));
         assertAgreeOn(new Counted("Gull", 0));
         assertEquals(

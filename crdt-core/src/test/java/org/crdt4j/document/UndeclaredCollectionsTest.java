@@ -18,6 +18,7 @@ import org.junit.jupiter.api.function.Executable;
 /** A collection that does not say how it merges is refused by each write, and is still read. */
 final class UndeclaredCollectionsTest extends TwoWriters {
 
+    @MergeAs(Kind.DOCUMENT)
     record Crew(int id, List<String> names) {}
 
     record Crate<T>(T content) {}
@@ -82,6 +83,7 @@ final class UndeclaredCollectionsTest extends TwoWriters {
         assertRefused(new Crate<>(List.of("tea")), "Crate.content");
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Fork<T>(T value, Optional<Fork<T>> left, Optional<Fork<T>> right, Optional<Fork<T>> next) {}
 
     record Growing<T>(Optional<Growing<Crate<T>>> next) {}

@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Instant;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.hooks.DeclaredChanges;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Content that a changed class does not read is named once in the log, and in the hidden parts. */
 final class UnreadFieldsTest extends TwoWriters {
 
+    @MergeAs(Kind.DOCUMENT)
     record Tool(int id, String maker) {}
 
     private static void assertReported(
@@ -58,6 +61,7 @@ final class UnreadFieldsTest extends TwoWriters {
 
     @Test
     void renamedComponent_isReportedAtAnyDepth() {
+        @MergeAs(Kind.DOCUMENT)
         record Renamed(int id, String brand) {}
         record Old(Optional<Tool> spare, @MergeById("id") List<Tool> tools, Set<String> tags) {}
         record New(Optional<Renamed> spare, @MergeById("id") List<Renamed> tools, Set<String> labels) {}
@@ -73,7 +77,7 @@ final class UnreadFieldsTest extends TwoWriters {
     }
 
     @Test
-    void entriesOfAMapThatMergesDifferently_areReported() {
+    void entriesOfAMapThatMergesDifferently_areRefusedAndListed() {
         record Old(
                 @MergeByKey Map<String, Integer> stock,
                 @MergeByKey Map<String, Tool> tools) {}
@@ -82,12 +86,10 @@ final class UnreadFieldsTest extends TwoWriters {
                 @MergeById("id") List<Tool> tools) {}
         ann.write(new Old(Map.of("nails", 3), Map.of("saw", new Tool(1, "Acme"))));
 
-        assertReported(
-                ann,
-                New.class,
-                2,
-                FieldPath.of(Kind.REGISTER, "stock", "nails"),
-                FieldPath.of(Kind.DOCUMENT, "tools", "saw"));
+        assertThrows(IncompatibleTypeException.class, () -> ann.read(New.class));
+        assertEquals(
+                Set.of(FieldPath.of(Kind.REGISTER, "stock", "nails"), FieldPath.of(Kind.DOCUMENT, "tools", "saw")),
+                ann.hiddenParts(New.class).keySet());
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The {@code equals} of an application does not decide whether a value has changed. */
 final class UnusualEqualsTest {
 
+    @MergeAs(Kind.DOCUMENT)
     record Seat(int number, String guest) {
         @Override
         public boolean equals(Object other) {

@@ -99,6 +99,7 @@ final class WrittenDefaultsTest extends TwoWriters {
         assertEquals(Optional.of(blank), ann.find(Blank.class));
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Contact(
             Optional<Sound> ring,
             @Nullable String phone,

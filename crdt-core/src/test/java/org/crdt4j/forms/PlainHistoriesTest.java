@@ -97,7 +97,7 @@ class PlainHistoriesTest {
     void documentThatWasWrittenWithoutHistories_keepsItsValues() {
         var fresh = new Document();
         var continued = new Document();
-        continued.write(PAINT);
+        continued.write(new OldTask("paint", 2, null));
         for (Document document : List.of(fresh, continued)) {
             document.write(SWEEP);
             Document loaded = NEWER.load(Document.type(), NEWER.save(document));

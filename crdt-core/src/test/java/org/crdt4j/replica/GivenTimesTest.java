@@ -17,6 +17,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.log.CausalLog;
 import org.crdt4j.log.Reservations;
@@ -109,6 +111,7 @@ final class GivenTimesTest {
                 eu.operations("mode", OpLastWriterWinsRegister.type()).value());
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Cell(String text, String colour) {}
 
     record Board(@MergeByKey Map<String, Cell> cells) {}

@@ -12,6 +12,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.document.Document;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
 import org.crdt4j.sequence.Text;
 
 /**
@@ -21,6 +23,7 @@ import org.crdt4j.sequence.Text;
  * @param isOrdered whether an item is inserted at the given index
  * @param items returns the items, each as often as the object has it
  */
+@MergeAs(Kind.DOCUMENT)
 record Shelf(String name, boolean isOrdered, Function<Replica, List<Integer>> items, Change add, Change remove) {
 
     /** Adds or removes an item. A removal may take other items too. */

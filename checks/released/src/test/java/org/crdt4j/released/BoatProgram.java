@@ -89,7 +89,18 @@ public final class BoatProgram implements AnyBoat {
                 .find(Boat.class)
                 .map(it -> new Boat(it.name, it.port, it.flag, new TreeSet<>(it.crew), it.trips).toString())
                 .orElse("absent");
+        boolean exists = document().exists();
+        /* Release 2.0.0 has what is left of a deleted record in its JSON, so the stored fields are compared as well. */
         return List.of(
-                record, "exists: " + document().exists(), document().toMap().toString());
+                record,
+                "exists: " + exists,
+                exists ? document().toMap().toString() : "{}",
+                new TreeSet<>(document().snapshot().entrySet().stream()
+                                .map(field -> field.getKey().name() + "="
+                                        + (field.getValue() instanceof Set<?> set
+                                                ? new TreeSet<>(set)
+                                                : field.getValue()))
+                                .toList())
+                        .toString());
     }
 }

@@ -51,10 +51,13 @@ final class RecordHistoriesTest {
             Map<String, String> now = history.get(index).performOn(today);
             if (!old.equals(now)) {
                 List<RecordStep> steps = history.subList(0, index + 1);
-                corrections.add(RecordCorrections.between(model, steps, old, now)
+                String correction = RecordCorrections.between(model, steps, old, now)
                         .orElseThrow(() -> new AssertionError("seed " + seed + ", " + model + " after " + steps
-                                + ": was " + without(old, now) + ", is " + without(now, old))));
-                return;
+                                + ": was " + without(old, now) + ", is " + without(now, old)));
+                corrections.add(correction);
+                if (!correction.equals(RecordCorrections.JSON_OF_A_DELETED_RECORD)) {
+                    return;
+                }
             }
         }
     }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Programs with records in documents. */
 public final class RecordStories implements Stories {
 
+    @MergeAs(Kind.DOCUMENT)
     record Tag(int id, String text) {
         @Override
         public boolean equals(Object other) {
@@ -39,6 +40,7 @@ public final class RecordStories implements Stories {
 
     record LouderSound(String name, @OrElse("9") int volume) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Dish(@Nullable String name, int price) {}
 
     record Menu(@MergeByKey Map<String, Dish> dishes) {}
@@ -131,6 +133,7 @@ public final class RecordStories implements Stories {
     }
 
     private String writeOverAnOlderEntry() {
+        @MergeAs(Kind.DOCUMENT)
         record Meal(String name, String cook) {
             Meal {
                 Objects.requireNonNull(cook);

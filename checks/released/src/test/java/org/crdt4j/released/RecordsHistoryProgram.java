@@ -35,10 +35,12 @@ public final class RecordsHistoryProgram implements AnyRecords {
         HIGH
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Customer(String name, Level level, int credit) {}
 
     record Album(Set<String> photos, @MergeAs(Kind.COUNTER) long views) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Receipt(String shop, String buyer) {
         Receipt {
             Objects.requireNonNull(shop, "shop");

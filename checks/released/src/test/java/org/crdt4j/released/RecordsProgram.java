@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.replica.Replica;
@@ -18,6 +20,7 @@ import org.crdt4j.replica.Replica;
  * recorded data, so never change them.
  */
 final class RecordsProgram {
+    @MergeAs(Kind.DOCUMENT)
     record Address(String street, String city) {}
 
     record Contact(String id, String name, int calls) {}
@@ -48,7 +51,9 @@ final class RecordsProgram {
     record Split(List<Payment> parts) implements Payment {}
 
     record Invoice(
-            Payment paid, Set<Payment> accepted, @MergeByKey Map<String, Payment> refunds) {}
+            @MergeAs(Kind.REGISTER) Payment paid,
+            Set<Payment> accepted,
+            @MergeByKey(valuesAs = Kind.REGISTER) Map<String, Payment> refunds) {}
 
     static final Book EMPTY_BOOK = new Book("Ann", Optional.empty(), Map.of(), List.of());
     static final Card CARD = new Card("Ann", Issuer.SHOP, new Address("Quay", "Cork"));

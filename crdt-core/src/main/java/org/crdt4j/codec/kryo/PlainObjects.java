@@ -4,6 +4,7 @@ package org.crdt4j.codec.kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -51,6 +52,13 @@ public final class PlainObjects {
             constructor.setAccessible(true);
             return constructor;
         } catch (NoSuchMethodException none) {
+            if (type.isMemberClass() && !Modifier.isStatic(type.getModifiers())) {
+                throw new IllegalArgumentException(
+                        type.getName()
+                                + " is an inner class, which needs an instance of the class around it: declare it static,"
+                                + " or make it a record",
+                        none);
+            }
             throw new IllegalArgumentException(
                     type.getName()
                             + " needs a constructor without parameters, which may be private; or make it a record,"

@@ -17,6 +17,32 @@ class RecordChangesTest {
 
     record Task(String title, @MergeAs(Kind.COUNTER) int votes) {}
 
+    interface Second {
+        // snippet: component-beside
+        record Task(
+                String title,
+                int votes, // as released; the new version leaves it unchanged
+                @MergeAs(Kind.COUNTER) int laterVotes) {
+            int allVotes() {
+                return votes + laterVotes;
+            }
+        }
+        // end
+    }
+
+    @Test
+    void newComponentBesideTheOldOne_countsTheVotesOfBothVersions() {
+        try (Replica replica = Replica.builder("job").open()) {
+            var roof = replica.document("task/roof");
+            roof.write(new OldTask("Roof", 7));
+
+            roof.updateIfPresent(Second.Task.class, it -> new Second.Task(it.title(), it.votes(), it.laterVotes() + 1));
+            roof.updateIfPresent(OldTask.class, it -> new OldTask(it.title(), it.votes() + 1));
+
+            assertEquals(9, roof.read(Second.Task.class).allVotes());
+        }
+    }
+
     @Test
     void register_isMigratedOnce() {
         try (Replica replica = Replica.builder("job").open()) {

@@ -22,6 +22,7 @@ public final class Records {
 
     public record Point(String to, String from, int stops, String note, List<Long> times) {}
 
+    @MergeAs(Kind.DOCUMENT)
     public record Address(String city, int floor) {
         public Address {
             Objects.requireNonNull(city); // as in Kotlin

@@ -49,6 +49,7 @@ class DocumentsTest {
 
     data class Firm(val office: Address, val staff: Int)
 
+    @MergeAs(Kind.DOCUMENT)
     data class Tick(val id: Int, var done: Boolean = false)
 
     data class Form(var name: String, val first: Tick?, @MergeById("id") val ticks: List<Tick>, @MergeByKey val byName: Map<String, Tick>)
@@ -358,6 +359,7 @@ class DocumentsTest {
 
     @Test
     fun aDataClassWithOnlyDefaultsThatIsRemovedDuringAChangeIsAbsent() {
+        @MergeAs(Kind.DOCUMENT)
         data class Volume(val left: Int = 5, val right: Int = 5)
 
         data class Player(val name: String, val volume: Volume?)

@@ -18,8 +18,10 @@ import org.crdt4j.replica.Replica
 
 data class Point(val to: String, val from: String, val stops: Int, val note: String?, val times: List<Long>)
 
+@MergeAs(Kind.DOCUMENT)
 data class Address(val city: String, val floor: Int = 0)
 
+@MergeAs(Kind.DOCUMENT)
 data class Step(val id: String, val title: String, val done: Boolean = false)
 
 data class Job(
@@ -37,6 +39,7 @@ data class Job(
     @MergeAs(Kind.REGISTER) val aliases: List<String>? = null,
 )
 
+@MergeAs(Kind.DOCUMENT)
 data class Settings(val theme: String = "light", val volume: Int = 5, val motto: String? = "hello")
 
 @JvmInline

@@ -3,6 +3,8 @@ package org.crdt4j.kotlin
 
 import java.util.Optional
 import java.util.concurrent.TimeUnit
+import org.crdt4j.document.Kind
+import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
 import org.crdt4j.document.MergeByKey
 import org.crdt4j.replica.ReplicatedDocument
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test
 
 /** The rule that protects a property of items follows the defaults and the required properties of data classes. */
 class ProtectedItemsTest {
+    @MergeAs(Kind.DOCUMENT)
     data class Tax(val name: String, val percent: Int = 19)
 
     data class Line(val id: String, val name: String, val tax: Tax, val price: Long = 10, val extra: Tax? = null)

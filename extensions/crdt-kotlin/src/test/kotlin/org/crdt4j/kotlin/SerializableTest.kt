@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test
 /** The plugin of kotlinx.serialization adds a constructor. In a class of Ints, it has nearly the parameters of the one for defaults. */
 class SerializableTest {
     object Plain {
+        @MergeAs(Kind.DOCUMENT)
         data class Score(val home: Int = 0, val away: Int = 0, val period: Int = 1)
 
         data class Seat(val id: Int, val row: Int = 7)
@@ -42,6 +43,7 @@ class SerializableTest {
 
     object Annotated {
         @Serializable
+        @MergeAs(Kind.DOCUMENT)
         data class Score(val home: Int = 0, val away: Int = 0, val period: Int = 1)
 
         @Serializable
@@ -73,6 +75,7 @@ class SerializableTest {
     }
 
     object First {
+        @MergeAs(Kind.DOCUMENT)
         data class Score(val home: Int, val away: Int)
 
         data class Seat(val id: Int)

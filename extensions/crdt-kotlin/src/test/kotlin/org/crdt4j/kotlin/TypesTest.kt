@@ -112,7 +112,7 @@ class TypesTest {
         @MergeAs(Kind.REGISTER) val whole: Map<String, List<T>>,
         @MergeAs(Kind.REGISTER) val pairs: List<Pair<T, Int>>,
         @MergeByKey(valuesAs = [Kind.REGISTER]) val values: Map<String, T>,
-        val tree: Tree<T>,
+        @MergeAs(Kind.REGISTER) val tree: Tree<T>,
     )
 
     data class Keyed<K>(@MergeByKey val keys: Map<K, Int>, @MergeById("id") val items: List<Item<K>>)
@@ -274,6 +274,7 @@ class TypesTest {
         assertEquals(LaterOrder(voucher, all, mapOf("a" to voucher)), dublin.doc.read<LaterOrder>())
     }
 
+    @MergeAs(Kind.DOCUMENT)
     data class Ledger<P : Any>(
         @MergeAs(Kind.REGISTER) val byName: Map<String, P>,
         @MergeAs(Kind.REGISTER) val rows: List<List<P>>,
@@ -445,7 +446,12 @@ class TypesTest {
         }
     }
 
-    data class Forest(val tree: Tree<Positive>, val lanes: IntRange, val letters: Set<CharRange>, val best: Pair<Key, Duration>?)
+    data class Forest(
+        @MergeAs(Kind.REGISTER) val tree: Tree<Positive>,
+        val lanes: IntRange,
+        val letters: Set<CharRange>,
+        @MergeAs(Kind.DOCUMENT) val best: Pair<Key, Duration>?,
+    )
 
     data class Training(val start: Instant, @MergeById("id") val laps: PersistentList<Lap>, @MergeByKey val best: Map<Duration, Uuid>)
 

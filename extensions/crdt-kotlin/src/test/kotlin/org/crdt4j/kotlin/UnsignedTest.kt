@@ -31,7 +31,7 @@ class UnsignedTest {
         data class Lamp(
             val one: UByte, val large: UInt, val nullable: UShort?, val level: Level, val set: Set<UByte>, val mode: Mode,
             @MergeAs(Kind.LIST) val list: List<UByte>, @MergeByKey val byKey: Map<String, UByte>,
-            @MergeAs(Kind.REGISTER) val whole: Map<UByte, UByte>, val pair: Pair<UByte, Int>, val box: Box<UByte>,
+            @MergeAs(Kind.REGISTER) val whole: Map<UByte, UByte>, @MergeAs(Kind.DOCUMENT) val pair: Pair<UByte, Int>, val box: Box<UByte>,
         )
     }
 
@@ -48,7 +48,7 @@ class UnsignedTest {
         data class Lamp(
             val one: UInt, val large: ULong, val nullable: ULong?, val level: Level, val set: Set<UShort>, val mode: Mode,
             @MergeAs(Kind.LIST) val list: List<UInt>, @MergeByKey val byKey: Map<String, UInt>,
-            @MergeAs(Kind.REGISTER) val whole: Map<UInt, UInt>, val pair: Pair<UInt, Int>, val box: Box<UInt>,
+            @MergeAs(Kind.REGISTER) val whole: Map<UInt, UInt>, @MergeAs(Kind.DOCUMENT) val pair: Pair<UInt, Int>, val box: Box<UInt>,
         )
     }
 

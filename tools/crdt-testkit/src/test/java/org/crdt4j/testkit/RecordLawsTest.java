@@ -48,6 +48,7 @@ final class RecordLawsTest {
         }
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Cover(int width, int height) {}
 
     record Slot<T>(T content) {}
@@ -157,6 +158,7 @@ final class RecordLawsTest {
         Optional<Route> next = Optional.empty();
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Times(
             OffsetTime time,
             OffsetDateTime offset,

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class RemovalLawTest {
 
+    @MergeAs(Kind.DOCUMENT)
     record Span(int from, int to) {
         Span {
             if (from > to) {
@@ -107,6 +108,7 @@ final class RemovalLawTest {
         forEachSeed(type, (run, seed) -> run.play(seed % 3 != 0, true));
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Contact(
             @Nullable String phone,
             @Nullable String mail,

@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.crdt4j.codec.ClassHistory;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
 
 /** Immutable values of the classes that the codec knows. The values of one list are easy to confuse or to round. */
 final class Samples {
@@ -63,6 +65,7 @@ final class Samples {
             List.of(new Price(DECIMALS.get(0), "EUR"), new Price(DECIMALS.get(1), "NOK"), new Price(null, "")));
 
     /** A record whose components have changed since it was first stored. */
+    @MergeAs(Kind.DOCUMENT)
     record Price(BigDecimal amount, String currency) {
         static final ClassHistory HISTORY =
                 ClassHistory.start("sum").inDocuments().added("currency", "EUR").renamed("sum", "amount");

@@ -31,6 +31,7 @@ value class Cents(val amount: Long)
 @JvmInline
 value class Timeout(val length: Duration)
 
+@MergeAs(Kind.DOCUMENT)
 data class Site(val city: String, val floor: Int = 1)
 
 data class Task(val id: UUID, val title: String, val done: Boolean = false, val effort: Duration = 30.minutes)

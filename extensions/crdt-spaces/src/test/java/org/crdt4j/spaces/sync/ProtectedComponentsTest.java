@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 /** A client gets no change of a protected component through, also if the server's own code changes the document concurrently. */
 final class ProtectedComponentsTest {
 
+    @MergeAs(Kind.DOCUMENT)
     record Buyer(String name, int rebate) {}
 
     record Part(String id, long cost) {}

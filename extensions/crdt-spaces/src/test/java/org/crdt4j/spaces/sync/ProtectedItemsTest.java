@@ -39,6 +39,7 @@ final class ProtectedItemsTest {
 
     record Line(String id, int quantity, long price) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Tax(String note, @OrElse("19") int percent) {}
 
     record Rate(
@@ -318,12 +319,12 @@ final class ProtectedItemsTest {
 
     @Test
     void aFieldOfAnotherKindIsRefused() {
-        assertRefused(PRICE, it -> it.at("lines", "a", "price").increment(1));
-        assertRefused(PRICE, it -> it.at("lines", "a").assign("cheap"));
-        assertRefused(PRICE, it -> it.at("lines").assign(List.of()));
-        assertRefused(PERCENT, it -> it.at("rates", "day", "tax").assign(0));
-        assertRefused(PERCENT, it -> it.at("rates", "day").assign(0));
-        assertRefused(DEEP, it -> it.at("annex", "floors", "first", "hall").assign(0));
+        assertRefused(PRICE, it -> UncheckedEdits.increment(it, "lines", "a", "price"));
+        assertRefused(PRICE, it -> UncheckedEdits.assign(it, "cheap", "lines", "a"));
+        assertRefused(PRICE, it -> UncheckedEdits.assign(it, List.of(), "lines"));
+        assertRefused(PERCENT, it -> UncheckedEdits.assign(it, 0, "rates", "day", "tax"));
+        assertRefused(PERCENT, it -> UncheckedEdits.assign(it, 0, "rates", "day"));
+        assertRefused(DEEP, it -> UncheckedEdits.assign(it, 0, "annex", "floors", "first", "hall"));
     }
 
     @Test
@@ -395,7 +396,7 @@ final class ProtectedItemsTest {
     void aListThatIsStillStoredAsWholeValuesIsProtectedWholeUntilItIsConverted() {
         atOffice(it -> {
             it.at("lines").remove();
-            it.at("lines").assign(List.of(new Line("a", 1, 100)));
+            UncheckedEdits.assign(it, List.of(new Line("a", 1, 100)), "lines");
         });
         Device bob = devices.device("bob", server);
         var order = bob.synced("s").document("order");
@@ -403,7 +404,7 @@ final class ProtectedItemsTest {
         order.update(it -> it.at("lines").remove());
         assertEquals(1, bob.synced("s").sync().setAside().size());
         bob.space("s").sync().setAside().forEach(SetAsideWork::discard);
-        order.update(it -> it.at("lines", "a", "@id").assignMultiValue("id"));
+        order.update(it -> UncheckedEdits.assignMultiValue(it, "id", "lines", "a", "@id"));
 
         assertEquals(1, bob.synced("s").sync().setAside().size());
         assertEquals("gutter", order().title());

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.document.OrElse;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Upload rules refuse a part that reading would hide, and accept what the write of a record adds to the user's edit. */
 final class RulesOnRecordsTest {
 
+    @MergeAs(Kind.DOCUMENT)
     record Shift(int from, int to) {
         Shift {
             if (from > to) {
@@ -52,10 +55,12 @@ final class RulesOnRecordsTest {
         }
     }
 
+    @MergeAs(Kind.DOCUMENT)
     record Fee(int cents, @OrElse("19") int tax) {}
 
     record Visit(int id, String note, Fee fee, int rank) {}
 
+    @MergeAs(Kind.DOCUMENT)
     record Extra(String note, Fee fee, int rank) {}
 
     record Offer(

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
 /** What the rule of an endpoint sees, and what becomes of the changes that it refuses. */
 final class UploadRuleTest {
 
+    @MergeAs(Kind.DOCUMENT)
     record Customer(String name, int discount) {}
 
     record Job(String title, long price, @MergeAs(Kind.TEXT) String notes, Customer customer) {}
@@ -291,18 +293,32 @@ final class UploadRuleTest {
         assertEquals(List.of("clients cannot change 'price' of 'job/1'"), reasons(ann));
     }
 
+    interface Renamed {
+        record Job(String heading, long price) {}
+    }
+
+    @Test
+    void aDeviceWhoseVersionHasOtherComponentsIsAccepted() {
+        ann.space("s").document("job/2").write(new Renamed.Job("wall", 0));
+
+        assertEquals(List.of(), ann.synced("s").sync().setAside());
+        var stored = server.space("s").document("job/2");
+        assertEquals(new Renamed.Job("wall", 0), stored.read(Renamed.Job.class));
+        assertThrows(IncompatibleTypeException.class, () -> stored.read(Job.class));
+    }
+
     @Test
     void aFieldOfAnotherKindUnderTheNameOfAComponentIsRefusedByEachReadyRule() {
         var job = ann.space("s").document("job/1");
         assertEquals(
                 "'job/1' is not a valid Job: 'price' is written as another kind of field",
-                refusalOf(ann, () -> job.update(it -> it.at("price").increment(666)))
+                refusalOf(ann, () -> job.update(it -> UncheckedEdits.increment(it, "price")))
                         .message());
         assertEquals(
                 "'job/1' is not a valid Job: 'customer.name' is written as another kind of field",
-                refusalOf(ann, () -> job.update(it -> it.at("customer", "name").increment(1)))
+                refusalOf(ann, () -> job.update(it -> UncheckedEdits.increment(it, "customer", "name")))
                         .message());
-        assertTrue(refusalOf(ann, () -> assign(ann.space("s"), "notes", 42))
+        assertTrue(refusalOf(ann, () -> job.update(it -> UncheckedEdits.assign(it, 42, "notes")))
                 .message()
                 .contains("'notes'"));
         assertEquals(List.of(), heard);
@@ -314,11 +330,7 @@ final class UploadRuleTest {
         Device cy = devices.device("cy", other);
         assertEquals(
                 "clients cannot change 'price' of 'job/1'",
-                refusalOf(
-                                cy,
-                                () -> cy.space("s")
-                                        .document("job/1")
-                                        .update(it -> it.at("price").increment(666)))
+                refusalOf(cy, () -> cy.space("s").document("job/1").update(it -> UncheckedEdits.increment(it, "price")))
                         .message());
     }
 
