@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -67,6 +68,7 @@ final class ProtocolSimulation {
     private final List<Flight> flights = new ArrayList<>();
     private final List<Answer> answers = new ArrayList<>();
     private final Set<Set<Integer>> cuts = new HashSet<>();
+    private @Nullable Path export;
     private long nowMillis;
     private long messages;
     private long joiners;
@@ -119,9 +121,14 @@ final class ProtocolSimulation {
         return new ProtocolSimulation(seed, rules, reusesIdentity, Cast.ALIKE).run();
     }
 
-    /** Runs one schedule in which some replicas lack types that others have, and are started again with another version. */
-    static SimulatedTotals runMixed(long seed) {
-        return new ProtocolSimulation(seed, new SyncRules(), false, Cast.OF_TWO_VERSIONS).run();
+    /**
+     * Runs one schedule in which some replicas lack types that others have, and are started again with another version. In the end, a new
+     * replica is restored from the export of one that lacks types.
+     */
+    static SimulatedTotals runMixed(long seed, Path export) {
+        ProtocolSimulation schedule = new ProtocolSimulation(seed, new SyncRules(), false, Cast.OF_TWO_VERSIONS);
+        schedule.export = export;
+        return schedule.run();
     }
 
     /** Runs one schedule with texts among the objects. */
@@ -206,6 +213,12 @@ final class ProtocolSimulation {
         }
         for (SimulatedSite site : sites) {
             version = version.join(site.replica().version());
+        }
+        if (!hasObjectThatNoneCanRead()) {
+            sites.stream()
+                    .filter(site -> !site.replica().unreadable().isEmpty())
+                    .findFirst()
+                    .ifPresent(site -> site.checkExport(Objects.requireNonNull(export)));
         }
         for (SimulatedSite site : sites) {
             if (!site.replica().version().equals(version)) {

@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.store.SyncRules;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas create a few names with three types, while messages are lost, objects are dropped and replicas restart. */
 final class TypeConflictSimulationTest {
@@ -23,10 +25,10 @@ final class TypeConflictSimulationTest {
     private static final List<String> TYPES = List.of("add-wins-set", "remove-wins-set", "grow-only-set");
 
     @Test
-    void everyReplicaEndsWithAllThatWasAddedAndNotRemoved() {
+    void everyReplicaEndsWithAllThatWasAddedAndNotRemoved(@TempDir Path folder) {
         for (long seed : Scale.seeds(40)) {
             try {
-                new Run(seed).run();
+                new Run(seed).run(folder.resolve("export.crdt"));
             } catch (RuntimeException | AssertionError failure) {
                 throw new AssertionError("seed " + seed, failure);
             }
@@ -75,11 +77,13 @@ final class TypeConflictSimulationTest {
             underWay.add(new Letter(from, (from + 1 + random.nextInt(replicas.length - 1)) % replicas.length, message));
         }
 
-        void run() {
+        void run(Path export) {
             for (int step = 0; step < 150; step++) {
                 step(random.nextInt(replicas.length), random.nextInt(20));
             }
             Talk.among(replicas);
+            Talk.among(replicas);
+            replicas[replicas.length - 1].exportTo(export);
             replicas[replicas.length - 1].close();
             open(replicas.length - 1, false);
             Talk.among(replicas);
@@ -87,6 +91,9 @@ final class TypeConflictSimulationTest {
                     SmallMessages.of(Replica.builder("new")).random(random).open();
             Talk.among(replicas[0], newcomer);
             check(newcomer);
+            Replica restored = Replica.builder("restored").random(random).open();
+            assertEquals(List.of(), restored.importFrom(export));
+            check(restored);
             List.of(replicas).forEach(this::check);
         }
 

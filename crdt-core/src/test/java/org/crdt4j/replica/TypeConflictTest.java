@@ -192,12 +192,19 @@ final class TypeConflictTest {
     }
 
     @Test
-    void replicaThatCannotReadADeletedObject_doesNotExportItsContent(@TempDir Path folder) {
-        Replica relay = relayThatLacksTheSet(builder("away").open());
+    void replicaThatCannotReadADeletedObject_exportsOnlyTheOtherType(@TempDir Path folder) {
+        Replica away = builder("away").open();
+        Replica relay = relayThatLacksTheSet(away);
+        Replica restored = builder("restored").open();
 
-        var refusal = assertThrows(IllegalStateException.class, () -> relay.exportTo(folder.resolve("relay.crdt")));
+        relay.exportTo(folder.resolve("relay.crdt"));
 
-        assertTrue(refusal.getMessage().contains("'cart'"), refusal.getMessage());
+        for (Replica importer : List.of(restored, away)) {
+            assertEquals(List.of(), importer.importFrom(folder.resolve("relay.crdt")));
+            assertEquals(List.of(), importer.typeConflicts(), importer.name());
+            assertEquals(3, importer.counter("cart").value());
+            assertEquals(relay.version(), importer.version());
+        }
     }
 
     @Test

@@ -3,9 +3,11 @@ package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import java.nio.file.Path;
 import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs replicas of which some lack types that others have through seeded schedules. Replay one with {@code -Dtest=VersionsSimulationTest
@@ -17,10 +19,10 @@ class VersionsSimulationTest {
     private static final long[] SEEDS = Scale.seeds(20);
 
     @Test
-    void whateverSomeCannotRead_isThereWhenAllCanReadIt() {
+    void whateverSomeCannotRead_isThereWhenAllCanReadIt(@TempDir Path folder) {
         for (long seed : SEEDS) {
             try {
-                ProtocolSimulation.runMixed(seed);
+                ProtocolSimulation.runMixed(seed, folder.resolve("export.crdt"));
             } catch (RuntimeException failure) {
                 fail("schedule " + seed + " failed; replay it with -Dcrdt4j.seed=" + seed, failure);
             }

@@ -10,7 +10,7 @@
  *       and waiters, and runs the upkeep.
  *   <li>{@code RefusedHere} tells writers which of their events were refused; at the writer, {@code RefusedByPeers} tells the application.
  *   <li>{@code Waiters} has the threads and futures that wait for a version or a token.
- *   <li>{@code ExchangeFile} is the format of exported messages.
+ *   <li>{@code ExchangeFile} is the format of exported messages, and an {@code Import} checks that a file has brought all that it claims.
  * </ul>
  *
  * <p>Invariants:

@@ -26,6 +26,9 @@ public final class Received implements DotCover {
     /* covers the events of the objects that were dropped */
     private VersionVector floor = VersionVector.empty();
 
+    /* events that the floor is to cover as soon as the version does */
+    private VersionVector comingFloor = VersionVector.empty();
+
     /* the origins with an event beyond the version */
     private Set<ReplicaId> gaps = Collections.emptySet();
 
@@ -74,7 +77,18 @@ public final class Received implements DotCover {
 
     /** Returns the events that are no longer in the change index. A peer whose version does not cover them needs a scan. */
     public VersionVector floor() {
+        if (!comingFloor.isEmpty()) {
+            floor = floor.join(comingFloor.meet(version()));
+            comingFloor = floor.covers(comingFloor) ? VersionVector.empty() : comingFloor;
+        }
         return floor;
+    }
+
+    /** Records that only a scan can pass on some events. The floor rises to them as far as the version covers them. */
+    public void raiseFloorWithVersion(VersionVector events) {
+        if (!floor.covers(events)) {
+            comingFloor = comingFloor.join(events);
+        }
     }
 
     public void raiseFloor(VersionVector newFloor) {

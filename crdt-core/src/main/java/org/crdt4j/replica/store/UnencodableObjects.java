@@ -28,6 +28,10 @@ public final class UnencodableObjects {
 
     /** Records that an object or a part of it could not be encoded, and logs it the first time. */
     public void add(ObjectEntry<?, ?, ?> entry, Exception failure) {
+        if (failure instanceof NoWholeRow) {
+            warn(entry, "is withheld from peers and exports for now: " + failure.getMessage());
+            return;
+        }
         String reason = failure instanceof CrdtException || failure instanceof IllegalArgumentException
                 ? String.valueOf(failure.getMessage())
                 : failure.toString();
@@ -59,6 +63,23 @@ public final class UnencodableObjects {
         return new LimitExceededException(ObjectNames.quoted(entry.name()) + ", "
                 + Article.with(entry.type().name())
                 + ", is too large to be compared in one message");
+    }
+
+    /** Returns the exception for an unreadable object whose kept messages cannot be passed on. */
+    public static IllegalStateException lacksWholeRow(CrdtException whyUnreadable) {
+        return new NoWholeRow(whyUnreadable);
+    }
+
+    private static final class NoWholeRow extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        NoWholeRow(CrdtException whyUnreadable) {
+            super(
+                    "this replica cannot read the object, and has not received a whole copy of it yet. It asks for one in each"
+                            + " exchange, so try again when it has reached a replica that can read it. Or register what it lacks: "
+                            + whyUnreadable.getMessage(),
+                    whyUnreadable);
+        }
     }
 
     /** Returns the number of encoding failures by exception name. */

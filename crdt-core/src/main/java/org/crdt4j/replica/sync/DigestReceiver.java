@@ -79,7 +79,7 @@ final class DigestReceiver {
         } else if (differs) {
             onDifference(digest, answer);
         }
-        if (!unreadable.withLongMessages().isEmpty()) {
+        if (!unreadable.needingWholeRows().isEmpty()) {
             answer.add(replies.pullRows()); // a range can only be requested from the sender of an answer
         }
         return new Reaction(false, answer.iterator(), lacks);

@@ -15,17 +15,21 @@ import org.crdt4j.replica.store.SyncRules;
  * @param beyond the events beyond that version that the peer reports as applied
  * @param isPulled whether the peer has sent the request, and so can ask for lost messages of the answer
  * @param maySeePast whether the peer may get operations, which have content that later ones have removed
+ * @param isScan whether it is for all objects of a range of names
  */
-record Request(VersionVector since, CausalContext beyond, boolean isPulled, boolean maySeePast) {
+record Request(VersionVector since, CausalContext beyond, boolean isPulled, boolean maySeePast, boolean isScan) {
+
+    static final Request OF_RANGE = new Request(VersionVector.empty(), CausalContext.empty(), false, true, true);
+
     /** Creates the request of a peer of which only the version is known. */
     Request(VersionVector since, boolean maySeePast) {
-        this(since, CausalContext.empty(), false, maySeePast);
+        this(since, CausalContext.empty(), false, maySeePast, false);
     }
 
     static Request of(Message.Pull pull, SyncRules rules) {
         CausalContext beyond = pull.beyond();
         return new Request(
-                pull.version(), beyond == null ? CausalContext.empty() : rules.effective(beyond), true, true);
+                pull.version(), beyond == null ? CausalContext.empty() : rules.effective(beyond), true, true, false);
     }
 
     /** Returns the version whose content the row of an object leaves out. For an empty one, an operation-based object gives its state. */

@@ -96,8 +96,8 @@ final class ScanReceiver {
             if (!types.contains(entry.type().name())) {
                 state.visibility().close(entry);
                 state.objects().beforeJoin(entry);
-                if (entry.joinAbsence(
-                        types.isEmpty() ? message.seen() : message.seen().meet(message.floor()))) {
+                if (joins.joinAbsence(
+                        entry, types.isEmpty() ? message.seen() : message.seen().meet(message.floor()))) {
                     state.received().emptiedBy(message.seen());
                     entry.raiseFloor(message.floor()); // it covers the removal, and travels with the object
                     state.changed(entry);

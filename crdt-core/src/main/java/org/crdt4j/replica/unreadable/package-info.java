@@ -10,6 +10,8 @@
  *       decoded, and {@code read} tries again.
  *   <li>An {@code UnreadableEntry} stands for the object in the store. Most other code only asks {@code ObjectEntry.isReadable}.
  *   <li>{@code KeptMessages} drops the messages that a later one replaces, and selects those that a peer lacks.
+ *   <li>{@code Forwarding} decides whether they can be passed on, or a whole row has to come first. {@code Prerequisites} has what the
+ *       kept events depend on.
  *   <li>{@code TypeConflicts} reports another case of programs that disagree: a name with objects of several types.
  * </ul>
  *
