@@ -87,20 +87,27 @@ final class HouseRulesCatchTest {
                 "Object type = org.crdt4j.replica.store.ReplicaState.class",
                 "org.crdt4j.crdt.Copies.leasingOf(null)",
                 "org.crdt4j.replica.Replica.builder(null).parts()",
-                "Runnable tick = org.crdt4j.replica.Replica.builder(null).open()::tick"
+                "Runnable tick = org.crdt4j.replica.Replica.builder(null).open().parts()::tick"
             })
     void internalsOfTheCoreBesideTheHost_areCaught(String statement) {
-        assertCaught(CoreAccess.onlyThroughTheHostOr("replica.Replica.trim"), hostDoing(statement));
+        assertCaught(
+                CoreAccess.onlyThroughTheHostOr("replica.Replica.parts", "replica.WiredParts.trim"),
+                hostDoing(statement));
     }
 
     @Test
     void theHostAndListedInternals_areFine() {
         String source =
                 hostDoing("org.crdt4j.replica.Replica replica = org.crdt4j.replica.Replica.builder(null).open();"
-                        + " replica.trim(); org.crdt4j.spaces.replica.host.Upper.stateOf(replica)");
+                        + " replica.parts().trim(); org.crdt4j.spaces.replica.host.Upper.stateOf(replica)");
         String host = "package org.crdt4j.spaces.replica.host; public class Upper {"
                 + " public static Object stateOf(org.crdt4j.replica.Replica replica) { return replica.parts().state(); } }";
-        assertEquals(List.of(), violations(CoreAccess.onlyThroughTheHostOr("replica.Replica.trim"), source, host));
+        assertEquals(
+                List.of(),
+                violations(
+                        CoreAccess.onlyThroughTheHostOr("replica.Replica.parts", "replica.WiredParts.trim"),
+                        source,
+                        host));
     }
 
     private static String hostDoing(String statement) {

@@ -14,7 +14,7 @@ import org.crdt4j.causality.DotStore;
  * @param <C> its change reports
  */
 public final class CausalType<T extends CausalCrdt<S, C>, S extends DotStore<S>, C>
-        extends TypeDescriptor<Causal<S>, Causal<S>> implements CrdtType<T, Causal<S>, C> {
+        extends CrdtDescriptor<Causal<S>, Causal<S>> implements CrdtType<T, Causal<S>, C> {
 
     private final BiFunction<ReplicaContext, S, T> over;
     private final WireFormat<S> storeFormat;

@@ -11,7 +11,7 @@ import java.util.function.Function;
  * @param <D> its deltas
  * @param <C> its change reports
  */
-public final class LatticeType<T extends Crdt<D, C>, D extends Delta<D>, C> extends TypeDescriptor<D, D>
+public final class LatticeType<T extends Crdt<D, C>, D extends Delta<D>, C> extends CrdtDescriptor<D, D>
         implements CrdtType<T, D, C> {
 
     private final Function<ReplicaContext, T> factory;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param <O> its operations
  * @param <S> its states
  */
-public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> extends TypeDescriptor<S, O> {
+public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> extends CrdtDescriptor<S, O> {
 
     private final Supplier<T> factory;
     private final WireFormat<S> stateFormat;

@@ -24,12 +24,12 @@ final class Copies {
         return NOTE + name;
     }
 
-    static boolean isNote(Field field) {
+    static boolean isNote(FieldName field) {
         return field.name().startsWith(NOTE);
     }
 
     /** Returns whether a field has the name, the kind and the value of a note. The key of a map may have such a name too. */
-    static boolean isNote(Field field, @Nullable Object value) {
+    static boolean isNote(FieldName field, @Nullable Object value) {
         Object content = value instanceof Optional<?> register ? register.orElse(null) : value;
         return field.kind() == Kind.REGISTER
                 && isNote(field)
@@ -39,12 +39,12 @@ final class Copies {
     }
 
     /** Returns the name of which a field is the note; null if it is no note. */
-    static @Nullable String notedBy(Field field) {
+    static @Nullable String notedBy(FieldName field) {
         return isNote(field) ? field.name().substring(NOTE.length()) : null;
     }
 
     /** Returns the name of a field, or the name of which it is the note. */
-    static String subjectOf(Field field) {
+    static String subjectOf(FieldName field) {
         return isNote(field) && !field.name().equals(NOTE) ? field.name().substring(NOTE.length()) : field.name();
     }
 

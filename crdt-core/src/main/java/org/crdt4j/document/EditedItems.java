@@ -7,9 +7,10 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalInternals;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.map.KeyRole;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.crdt4j.sequence.KeyOrder;
 
 /** Lets an empty document show the edits that a delta makes to items of lists that {@linkplain MergeById merge by id}. Not thread-safe. */
@@ -37,13 +38,13 @@ public final class EditedItems {
         if (!(whole instanceof DotMap<?, ?> fields) || !fields.containsKey(StoredItems.ORDER)) {
             return additionsFor(edits);
         }
-        DotMap<Field, KeyStore<FieldStore>> store = (DotMap<Field, KeyStore<FieldStore>>) whole;
+        DotMap<FieldName, KeyedStore<FieldStore>> store = (DotMap<FieldName, KeyedStore<FieldStore>>) whole;
         Document list = new Document(contexts.get());
         list.join(new Causal<>(store, CausalContext.of(store)));
         Document outline = new Document(writer);
         for (String name : StoredItems.namesIn(list)) {
-            KeyStore<FieldStore> item =
-                    ((DotMap<Field, KeyStore<FieldStore>>) edits).get(new Field(name, Kind.DOCUMENT));
+            KeyedStore<FieldStore> item =
+                    ((DotMap<FieldName, KeyedStore<FieldStore>>) edits).get(new FieldName(name, Kind.DOCUMENT));
             if (item == null
                     || item.isEmpty()
                     || ((DotMap<?, ?>) item.child().content()).containsKey(StoredItems.ADDED)) {
@@ -65,12 +66,11 @@ public final class EditedItems {
         Document outline = new Document(writer);
         if (edits instanceof DotMap<?, ?> fields) {
             fields.forEach((key, store) -> {
-                if (key instanceof Field field
-                        && store instanceof KeyStore<?> entry
+                if (key instanceof FieldName field
+                        && store instanceof KeyedStore<?> entry
                         && !KeyRole.WRITTEN.isIn(entry)
-                        && !FieldObject.type(field.kind())
-                                .over(writer, (FieldStore) entry.child())
-                                .hasNoContent()) {
+                        && !CausalInternals.hasNoContent(
+                                FieldObject.type(field.kind()).over(writer, (FieldStore) entry.child()))) {
                     outline.updateField(field, unchanged -> {});
                 }
             });

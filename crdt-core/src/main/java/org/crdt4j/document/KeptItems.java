@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record KeptItems(SharedList items, Map<String, Integer> positions) {
 
     /** Reads a list, and takes its unchanged items from an earlier result. */
-    static KeptItems of(Document list, ItemForm form, int depth, @Nullable KeptItems earlier, Set<Field> changed) {
+    static KeptItems of(Document list, ItemForm form, int depth, @Nullable KeptItems earlier, Set<FieldName> changed) {
         Function<String, Optional<Object>> reader =
                 name -> Optional.ofNullable(form.read(list, name, depth).orNull());
         KeptItems edited = earlier == null ? null : earlier.withEdits(changed, reader);
@@ -30,8 +30,9 @@ record KeptItems(SharedList items, Map<String, Integer> positions) {
         List<Object> items = new ArrayList<>(names.size());
         Map<String, Integer> positions = new HashMap<>();
         for (String name : names) {
-            Object item =
-                    earlier == null || changed.contains(new Field(name, Kind.DOCUMENT)) ? null : earlier.itemWith(name);
+            Object item = earlier == null || changed.contains(new FieldName(name, Kind.DOCUMENT))
+                    ? null
+                    : earlier.itemWith(name);
             item = item != null ? item : reader.apply(name).orElse(null);
             if (item != null) {
                 positions.put(name, items.size());
@@ -43,9 +44,9 @@ record KeptItems(SharedList items, Map<String, Integer> positions) {
     }
 
     /** Returns these items with a placeholder for each changed one. */
-    KeptItems without(Set<Field> changed) {
+    KeptItems without(Set<FieldName> changed) {
         SharedList rest = items;
-        for (Field field : changed) {
+        for (FieldName field : changed) {
             Integer position = field.kind() == Kind.DOCUMENT ? positions.get(field.name()) : null;
             rest = position == null ? rest : rest.with(position, Read.None.ABSENT);
         }
@@ -58,9 +59,9 @@ record KeptItems(SharedList items, Map<String, Integer> positions) {
     }
 
     /* Returns null if an item has appeared, disappeared or moved.  */
-    private @Nullable KeptItems withEdits(Set<Field> changed, Function<String, Optional<Object>> reader) {
+    private @Nullable KeptItems withEdits(Set<FieldName> changed, Function<String, Optional<Object>> reader) {
         SharedList edited = items;
-        for (Field field : changed) {
+        for (FieldName field : changed) {
             Integer position = field.kind() == Kind.DOCUMENT ? positions.get(field.name()) : null;
             Object item = position == null ? null : reader.apply(field.name()).orElse(null);
             if (position == null || item == null) {

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param id the name of the item's component that is the id
  * @param advice names the list in refusals and in the log
  */
-record ListForm(FieldForm item, String id, Advice advice) implements CompoundForm, KeptReads.Reader<Field, KeptItems> {
+record ListForm(FieldForm item, String id, Advice advice)
+        implements CompoundForm, KeptReads.Reader<FieldName, KeptItems> {
 
     static final List<Kind> FORMER_KINDS = List.of(Kind.MOVABLE_LIST, Kind.LIST, Kind.REGISTER);
 
@@ -82,7 +83,7 @@ record ListForm(FieldForm item, String id, Advice advice) implements CompoundFor
     }
 
     @Override
-    public KeptItems without(KeptItems kept, Set<Field> fields) {
+    public KeptItems without(KeptItems kept, Set<FieldName> fields) {
         return kept.without(fields);
     }
 

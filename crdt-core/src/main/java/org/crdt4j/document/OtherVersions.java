@@ -120,7 +120,7 @@ final class OtherVersions implements HiddenParts.Visitor {
 
     @Override
     public void inMap(MapForm map, Document document, List<String> path) {
-        for (Field field : document.keys()) {
+        for (FieldName field : document.keys()) {
             refuse(map.advice(), map.values(), Optional.of(field).filter(it -> map.hides(document, it)), document);
         }
     }
@@ -135,7 +135,7 @@ final class OtherVersions implements HiddenParts.Visitor {
         }
     }
 
-    private static void refuse(Advice advice, FieldForm form, Optional<Field> hidden, Document document) {
+    private static void refuse(Advice advice, FieldForm form, Optional<FieldName> hidden, Document document) {
         if (hidden.isPresent()) {
             Kind stored = hidden.get().kind();
             throw new IncompatibleTypeException(

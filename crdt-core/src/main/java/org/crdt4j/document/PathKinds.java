@@ -20,7 +20,7 @@ final class PathKinds {
         StoredLayout layout = StoredLayout.of(root.layouts());
         Document parent = root;
         for (int level = 0; level < path.size(); level++) {
-            Field field = new Field(path.get(level), level == path.size() - 1 ? kind : Kind.DOCUMENT);
+            FieldName field = new FieldName(path.get(level), level == path.size() - 1 ? kind : Kind.DOCUMENT);
             Object live = parent == null ? null : parent.field(field).orElse(null);
             if (live == null && !field.equals(StoredItems.ORDER)) {
                 List<String> names = path.subList(0, level + 1);
@@ -38,7 +38,7 @@ final class PathKinds {
     private static Set<Kind> storedKinds(Document document, String name) {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         kinds.addAll(document.kindsOf(name));
-        if (!UnreadFields.isWritten(document, new Field(name, Kind.REGISTER))) {
+        if (!UnreadFields.isWritten(document, new FieldName(name, Kind.REGISTER))) {
             kinds.remove(Kind.REGISTER);
         }
         return kinds;

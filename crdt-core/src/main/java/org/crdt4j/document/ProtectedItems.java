@@ -143,7 +143,7 @@ public final class ProtectedItems {
         for (String name : list.namesToVisit()) {
             ComparedPlace place = list.at(List.of(name));
             ComparedPlace item = place.shownAtFirst(StoredItems::isItem);
-            if (place.isWrittenAs(kind -> kind != Kind.DOCUMENT && !new Field(name, kind).equals(StoredItems.ORDER))
+            if (place.isWrittenAs(kind -> kind != Kind.DOCUMENT && !new FieldName(name, kind).equals(StoredItems.ORDER))
                     || (hasOtherId(items, name, item.shownAfter()) && !hasOtherId(items, name, item.shownBefore()))
                     || inRecord(items.record().nested(), names, item)) {
                 return true;

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.map.KeyRole;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.crdt4j.sequence.KeyOrder;
 import org.crdt4j.sequence.MovableList;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 record StoredItems(Place list) {
 
-    static final Field ORDER = new Field("@order", Kind.MOVABLE_LIST);
+    static final FieldName ORDER = new FieldName("@order", Kind.MOVABLE_LIST);
 
     /** Holds the name of the field with the id, by which items in JSON are recognised. No field of JSON gets this kind. */
-    static final Field ADDED = new Field("@id", Kind.MULTI_VALUE);
+    static final FieldName ADDED = new FieldName("@id", Kind.MULTI_VALUE);
 
     /** Returns the names of the items of a list's document, in their order. They may include those of removed items. */
     static Set<String> namesIn(Document fields) {
@@ -47,7 +47,7 @@ record StoredItems(Place list) {
     private static Set<String> withUnordered(Set<?> fields, Set<String> ordered) {
         Set<String> unordered = new TreeSet<>();
         for (Object key : fields) {
-            if (key instanceof Field field && field.kind() == Kind.DOCUMENT && !ordered.contains(field.name())) {
+            if (key instanceof FieldName field && field.kind() == Kind.DOCUMENT && !ordered.contains(field.name())) {
                 unordered.add(field.name());
             }
         }
@@ -77,27 +77,30 @@ record StoredItems(Place list) {
      * @param other the store before or after the change that is being reported, which may alone show that the document is a list
      */
     static boolean isRemainder(
-            DotMap<Field, KeyStore<FieldStore>> store, DotMap<Field, KeyStore<FieldStore>> other, Field field) {
+            DotMap<FieldName, KeyedStore<FieldStore>> store,
+            DotMap<FieldName, KeyedStore<FieldStore>> other,
+            FieldName field) {
         return field.kind() == Kind.DOCUMENT
                 && !hasItem(store, field)
                 && (store.containsKey(ORDER) || other.containsKey(ORDER) || hasItem(other, field));
     }
 
-    private static boolean hasItem(DotMap<Field, KeyStore<FieldStore>> store, Field field) {
+    private static boolean hasItem(DotMap<FieldName, KeyedStore<FieldStore>> store, FieldName field) {
         return additionOf(store, field) != null;
     }
 
     @SuppressWarnings("unchecked") // the store of a nested document
-    private static @Nullable KeyStore<FieldStore> additionOf(DotMap<Field, KeyStore<FieldStore>> store, Field field) {
-        KeyStore<FieldStore> item = store.get(field);
+    private static @Nullable KeyedStore<FieldStore> additionOf(
+            DotMap<FieldName, KeyedStore<FieldStore>> store, FieldName field) {
+        KeyedStore<FieldStore> item = store.get(field);
         return item == null
                 ? null
-                : ((DotMap<Field, KeyStore<FieldStore>>) item.child().content()).get(ADDED);
+                : ((DotMap<FieldName, KeyedStore<FieldStore>>) item.child().content()).get(ADDED);
     }
 
     /** Returns the items of a document's {@linkplain Document#value value} by name and in their order; null if it is not such a list. */
     static @Nullable Map<String, Map<?, ?>> itemsIn(Map<?, ?> value) {
-        if (value.isEmpty() || !(value.keySet().iterator().next() instanceof Field)) {
+        if (value.isEmpty() || !(value.keySet().iterator().next() instanceof FieldName)) {
             return null;
         }
         Set<String> ordered = new LinkedHashSet<>();
@@ -107,7 +110,7 @@ record StoredItems(Place list) {
         }
         Map<String, Map<?, ?>> items = new LinkedHashMap<>();
         for (String name : withUnordered(value.keySet(), ordered)) {
-            if (value.get(new Field(name, Kind.DOCUMENT)) instanceof Map<?, ?> item && item.containsKey(ADDED)) {
+            if (value.get(new FieldName(name, Kind.DOCUMENT)) instanceof Map<?, ?> item && item.containsKey(ADDED)) {
                 items.put(name, item);
             }
         }
@@ -139,7 +142,7 @@ record StoredItems(Place list) {
 
     /* An item that no removal has touched is recognised by its dots, without a view of its fields. */
     private static boolean has(Document list, String name) {
-        Field field = new Field(name, Kind.DOCUMENT);
+        FieldName field = new FieldName(name, Kind.DOCUMENT);
         return (list.hasDot(field) && KeyRole.WRITTEN.isIn(additionOf(list.frozenStore(), field)))
                 || list.field(field).filter(item -> isItem((Document) item)).isPresent();
     }

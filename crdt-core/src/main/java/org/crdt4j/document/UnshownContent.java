@@ -48,7 +48,7 @@ final class UnshownContent implements HiddenParts.Visitor {
         add(document, path, field -> UnreadFields.inList(list, document, field));
     }
 
-    private static boolean leavesOutUnknown(FieldForm form, Document document, Field field) {
+    private static boolean leavesOutUnknown(FieldForm form, Document document, FieldName field) {
         FieldForm reader = form.compound() instanceof FormerRegister former
                 ? field.kind() == Kind.REGISTER ? former.register() : former.declared()
                 : form;
@@ -61,8 +61,8 @@ final class UnshownContent implements HiddenParts.Visitor {
         return component.subject() + " holds a constant or a class that this version does not have";
     }
 
-    private void add(Document document, List<String> path, Function<Field, Optional<String>> reasonOf) {
-        for (Field field : document.keys()) {
+    private void add(Document document, List<String> path, Function<FieldName, Optional<String>> reasonOf) {
+        for (FieldName field : document.keys()) {
             reasonOf.apply(field)
                     .ifPresent(reason ->
                             reasons.put(new FieldPath(Place.extended(path, field.name()), field.kind()), reason));

@@ -3,6 +3,7 @@ package org.crdt4j.events;
 
 import java.time.Duration;
 import java.time.Instant;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.ReplicatedObject;
 
 /**
@@ -15,12 +16,13 @@ record EventClock(ReplicatedObject<?, ?, ?> object, Lateness lateness) {
     private static final Duration LEAST_TOLERANCE = Duration.ofMinutes(1);
 
     Instant now() {
-        return Instant.ofEpochMilli(object.wallMillis());
+        return Instant.ofEpochMilli(HandleInternals.wallMillis(object));
     }
 
     /** Returns the time for the rule of lateness. A node that is behind takes that of its peers, which may have settled until then. */
     Instant notBehind() {
-        return Instant.ofEpochMilli(object.wallMillis() + object.clockWitness().lag(tolerance()));
+        return Instant.ofEpochMilli(HandleInternals.wallMillis(object)
+                + HandleInternals.clockWitness(object).lag(tolerance()));
     }
 
     /** Returns the present time, or the beginning of 1970 if the clock was seen to be wrong. */
@@ -30,7 +32,7 @@ record EventClock(ReplicatedObject<?, ?, ?> object, Lateness lateness) {
 
     /** Like {@link #unlessWrong}, but at a device no later than the time of its server. */
     Instant forSettling() {
-        return object.clockWitness().isServer() ? confirmed() : unlessWrong();
+        return HandleInternals.clockWitness(object).isServer() ? confirmed() : unlessWrong();
     }
 
     /** Returns the present time, or that of the peers if the clock was seen to be ahead. */
@@ -40,7 +42,7 @@ record EventClock(ReplicatedObject<?, ?, ?> object, Lateness lateness) {
 
     /** Returns the latest time that is known to have come, or the beginning of 1970 if there is none. */
     Instant confirmed() {
-        long confirmed = object.clockWitness().confirmed(object.wallMillis());
+        long confirmed = HandleInternals.clockWitness(object).confirmed(HandleInternals.wallMillis(object));
         return error() == 0 ? Instant.ofEpochMilli(confirmed) : Instant.EPOCH;
     }
 
@@ -48,11 +50,11 @@ record EventClock(ReplicatedObject<?, ?, ?> object, Lateness lateness) {
     boolean isFromTheFuture(Instant event, Instant now) {
         return event.isAfter(now)
                 && event.isAfter(now.plus(lateness.ahead()).plusMillis(tolerance()))
-                && !object.clockWitness().mayBeBehind(tolerance());
+                && !HandleInternals.clockWitness(object).mayBeBehind(tolerance());
     }
 
     private long error() {
-        return object.clockWitness().error(tolerance());
+        return HandleInternals.clockWitness(object).error(tolerance());
     }
 
     private long tolerance() {

@@ -7,7 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.jspecify.annotations.Nullable;
 
 /** The content of an {@link EventTable} at one moment. It is immutable, so it is read without the replica's lock. */
@@ -15,9 +15,9 @@ final class TableVersion {
 
     static final TableVersion EMPTY = new TableVersion(DotMap.empty());
 
-    private final DotMap<String, KeyStore<DotFun<List<?>>>> store;
+    private final DotMap<String, KeyedStore<DotFun<List<?>>>> store;
 
-    TableVersion(DotMap<String, KeyStore<DotFun<List<?>>>> store) {
+    TableVersion(DotMap<String, KeyedStore<DotFun<List<?>>>> store) {
         this.store = store;
     }
 
@@ -26,7 +26,7 @@ final class TableVersion {
         return valuesIn(store.get(key));
     }
 
-    private static DotFun<List<?>> valuesIn(@Nullable KeyStore<DotFun<List<?>>> entry) {
+    private static DotFun<List<?>> valuesIn(@Nullable KeyedStore<DotFun<List<?>>> entry) {
         return entry == null ? DotFun.empty() : entry.child();
     }
 

@@ -36,7 +36,7 @@ public enum KeyRole {
     }
 
     /** Returns whether a key has dots with this role. */
-    public boolean isIn(@Nullable KeyStore<?> key) {
+    public boolean isIn(@Nullable KeyedStore<?> key) {
         if (key == null || key.alive().size() < length) {
             return false;
         }
@@ -47,7 +47,7 @@ public enum KeyRole {
     }
 
     /** Returns the lowest event number of a key's dots with this role; {@link Long#MAX_VALUE} if it has none. */
-    public long firstIn(@Nullable KeyStore<?> key) {
+    public long firstIn(@Nullable KeyedStore<?> key) {
         long[] first = {Long.MAX_VALUE};
         DotSet dots = key == null ? DotSet.empty() : key.alive();
         dots.forEachDot((replica, counter) -> {
@@ -59,7 +59,7 @@ public enum KeyRole {
     }
 
     /** Returns whether an edit of another field has marked a key. */
-    public static boolean isMarked(@Nullable KeyStore<?> key) {
+    public static boolean isMarked(@Nullable KeyedStore<?> key) {
         return NEEDED.isIn(key) || WITNESS.isIn(key);
     }
 

@@ -5,7 +5,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * A local change, for code that writes all changes to a log, see {@link Replica#onLocalEvent}. It has several numbers if its mutators created
+ * A local change, for code that writes all changes to a log, see {@link WiredParts#onLocalEvent}. It has several numbers if its mutators created
  * several dots. The next change starts with the next number. A gap means that the sink did not keep up or that the replica has a new identity;
  * {@link Replica#messagesSince} then has the missing changes.
  *

@@ -12,7 +12,8 @@ import java.util.Optional;
  * The serializer of objects, states, deltas and operations for the application's Kryo 4 or 5. Kryo finds it by itself.
  *
  * <p>It writes them with the codec, within the default {@code Limits}. Kryo writes the values of the application's classes, so these
- * need no registration with a codec. An object that was read or copied has a replica ID of its own, the system clock and no observer.
+ * need no registration with a codec, unless an {@code OpReplica} checks them with its own, see {@code OpReplica.withoutCodec}.
+ * An object that was read or copied has a replica ID of its own, the system clock and no observer.
  *
  * <p>A value must not refer back to the object that holds it. Writing such a cycle throws an {@code IllegalArgumentException}.
  */

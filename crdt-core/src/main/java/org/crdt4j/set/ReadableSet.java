@@ -2,6 +2,7 @@
 package org.crdt4j.set;
 
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The queries that all sets share, state-based or operation-based.
@@ -29,4 +30,13 @@ public interface ReadableSet<E> {
      * @return an immutable snapshot
      */
     Set<E> value();
+
+    /**
+     * Returns the current elements as a stream, in any order. The set may be changed while the stream is in use.
+     *
+     * @since 3.0.0
+     */
+    default Stream<E> stream() {
+        return value().stream();
+    }
 }

@@ -88,13 +88,17 @@ record Holder(
                             .orElse(Set.of())),
             new Holder(
                     "record",
-                    (at, items) -> at.document("record").update(Basket.class, old -> old.changed(items, Set::add)),
-                    (at, items) -> at.document("record").update(Basket.class, old -> old.changed(items, Set::remove)),
+                    (at, items) ->
+                            at.document("record").updateOrCreate(Basket.class, old -> old.changed(items, Set::add)),
+                    (at, items) ->
+                            at.document("record").updateOrCreate(Basket.class, old -> old.changed(items, Set::remove)),
                     at -> at.document("record").read(Basket.class).items()),
             new Holder(
                     "inPlace",
-                    (at, items) -> at.document("inPlace").update(Shelf.class, shelf -> shelf.changed(items, true)),
-                    (at, items) -> at.document("inPlace").update(Shelf.class, shelf -> shelf.changed(items, false)),
+                    (at, items) ->
+                            at.document("inPlace").updateOrCreate(Shelf.class, shelf -> shelf.changed(items, true)),
+                    (at, items) ->
+                            at.document("inPlace").updateOrCreate(Shelf.class, shelf -> shelf.changed(items, false)),
                     at -> at.document("inPlace").read(Shelf.class).numbers().stream()
                             .mapToObj(Item::new)
                             .toList()),

@@ -44,7 +44,7 @@ public final class CoreAccess {
                     public void check(JavaClass type, ConditionEvents events) {
                         for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                             JavaClass target = dependency.getTargetClass().getBaseComponentType();
-                            if (isInternal(target) && isForbidden(target.getName())) {
+                            if (isInternal(target) && isForbidden(target.getName()) && !hasAllowedMember(target)) {
                                 events.add(SimpleConditionEvent.violated(dependency, dependency.getDescription()));
                             }
                         }
@@ -57,6 +57,12 @@ public final class CoreAccess {
                                 events.add(SimpleConditionEvent.violated(access, access.getDescription()));
                             }
                         }
+                    }
+
+                    /* Each access to such a type is still checked. */
+                    private boolean hasAllowedMember(JavaClass type) {
+                        String prefix = type.getName().replace('$', '.') + ".";
+                        return allowed.stream().anyMatch(name -> name.startsWith(prefix));
                     }
 
                     private boolean isForbidden(String name) {

@@ -253,14 +253,14 @@ public final class InPlaceModel {
             if (slot == edited) {
                 save();
             }
-            document().update(Plant.class, plant -> {
+            document().updateOrCreate(Plant.class, plant -> {
                 check(plant);
                 return edit(plant, slot);
             });
         }
 
         private void visit() {
-            document().update(Plant.class, plant -> {
+            document().updateOrCreate(Plant.class, plant -> {
                 check(plant);
                 look(plant);
                 return plant.visited();
@@ -270,7 +270,7 @@ public final class InPlaceModel {
 
         /* With several threads, the library could not tell this change from one that another thread makes at the same time. */
         private void failUpdate(Slot slot) {
-            fail(document -> document.update(Plant.class, plant -> set(plant, slot, -1)));
+            fail(document -> document.updateOrCreate(Plant.class, plant -> set(plant, slot, -1)));
         }
 
         /* The form is given up, since it would share the changed value and save it. */
@@ -291,7 +291,7 @@ public final class InPlaceModel {
             if (editor == 0) {
                 edit(after, slot);
             } else if (editor == 1) {
-                document().update(Plant.class, plant -> lookedAt(edit(rebuilt(plant), slot)));
+                document().updateOrCreate(Plant.class, plant -> lookedAt(edit(rebuilt(plant), slot)));
             }
             document().write(before, lookedAt(after));
             if (random.nextBoolean()) {
@@ -352,7 +352,7 @@ public final class InPlaceModel {
         private void saveAfterAnotherEdit() {
             Slot slot = edited;
             if (slot != null && slot != Slot.LIST && (host.staysOpen() || !isFormOlderThanLoad)) {
-                document().update(Plant.class, plant -> set(plant, slot, -2));
+                document().updateOrCreate(Plant.class, plant -> set(plant, slot, -2));
                 save();
             }
         }

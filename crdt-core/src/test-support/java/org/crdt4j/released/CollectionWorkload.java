@@ -284,7 +284,7 @@ public final class CollectionWorkload implements Workload {
         return Subject.of(
                 name,
                 objects -> objects.document(name).write(new Shop("ann", 1, Set.copyOf(Subject.keys()))),
-                (objects, random) -> objects.document(name).update(Shop.class, shop -> {
+                (objects, random) -> AnyRelease.updateOrCreate(objects.document(name), Shop.class, shop -> {
                     Set<String> goods = new TreeSet<>(shop.goods());
                     goods.remove(Subject.key(random));
                     goods.add(Subject.key(random));

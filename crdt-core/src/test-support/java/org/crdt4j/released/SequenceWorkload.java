@@ -233,12 +233,13 @@ public final class SequenceWorkload implements Workload {
         return Subject.of(
                 name,
                 objects -> objects.document(name).write(new Page(WORDS, WORDS, Subject.keys(), Subject.keys())),
-                (objects, random) -> objects.document(name).update(Page.class, page -> switch (random.nextInt(4)) {
-                    case 0 -> new Page(edited(page.title(), random), page.body(), page.steps(), page.songs());
-                    case 1 -> new Page(page.title(), edited(page.body(), random), page.steps(), page.songs());
-                    case 2 -> new Page(page.title(), page.body(), edited(page.steps(), random), page.songs());
-                    default -> new Page(page.title(), page.body(), page.steps(), edited(page.songs(), random));
-                }),
+                (objects, random) -> AnyRelease.updateOrCreate(
+                        objects.document(name), Page.class, page -> switch (random.nextInt(4)) {
+                            case 0 -> new Page(edited(page.title(), random), page.body(), page.steps(), page.songs());
+                            case 1 -> new Page(page.title(), edited(page.body(), random), page.steps(), page.songs());
+                            case 2 -> new Page(page.title(), page.body(), edited(page.steps(), random), page.songs());
+                            default -> new Page(page.title(), page.body(), page.steps(), edited(page.songs(), random));
+                        }),
                 objects -> objects.document(name).read(Page.class));
     }
 

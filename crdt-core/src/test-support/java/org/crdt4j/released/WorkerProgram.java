@@ -23,8 +23,7 @@ public final class WorkerProgram implements AnyWorker {
     @Override
     public void open(int number, List<String> workloads) {
         subjects = new Subjects(workloads);
-        replica = subjects.register(EveryType.replica("replica " + number))
-                .id(new ReplicaId(number, 0))
+        replica = AnyRelease.withId(subjects.register(EveryType.replica("replica " + number)), new ReplicaId(number, 0))
                 .open();
         replica.onPush(pushed::add);
         subjects.values(replica); // opening an object makes its type known
@@ -103,7 +102,7 @@ public final class WorkerProgram implements AnyWorker {
 
     @Override
     public byte[] audit() {
-        return replica.audit().orElseThrow();
+        return AnyRelease.audit(replica).orElseThrow();
     }
 
     @Override

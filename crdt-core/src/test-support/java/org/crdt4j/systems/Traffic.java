@@ -26,6 +26,7 @@ import org.crdt4j.events.Arrival;
 import org.crdt4j.events.RefusedEvents;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.ReplicaObjects;
 
 /** The queue of an application, which delivers late, twice and to any node, and whose consumers are down at times, and the ledger of the events that each node must have. */
@@ -168,9 +169,9 @@ public final class Traffic {
         outbox.checkProgress(node, application.requiredActions(node, events), step);
         if (node.now().equals(upkeeps.get(node))) { // only the upkeep tells of what has become too old
             CountDownLatch told = new CountDownLatch(1);
-            node.objects()
-                    .object(application.name(), ObservedRemoveMap.of(MultiValueRegister.type()))
-                    .afterListeners(told::countDown);
+            HandleInternals.afterListeners(
+                    node.objects().object(application.name(), ObservedRemoveMap.of(MultiValueRegister.type())),
+                    told::countDown);
             assertTrue(told.await(2, TimeUnit.MINUTES));
             mirrors.get(node).check(application.read(node.objects(), ledger.keySet()));
         }

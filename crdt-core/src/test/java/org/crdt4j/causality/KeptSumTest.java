@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.crdt4j.crdt.CausalInternals;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 
@@ -25,14 +26,14 @@ final class KeptSumTest {
 
     /* A sum that has missed a write is either wrong, or is replaced by one that was counted again. */
     private void assertSumOfAnnFollows(Runnable change) {
-        DotSum kept = ann.keptSum(KEY);
+        DotSum kept = CausalInternals.keptSum(ann, KEY);
         assertNotNull(kept);
 
         change.run();
 
-        assertSame(kept, ann.keptSum(KEY));
+        assertSame(kept, CausalInternals.keptSum(ann, KEY));
         DotSum counted = new DotSum(KEY);
-        ann.forEachStoredDot(counted);
+        CausalInternals.forEachStoredDot(ann, counted);
         assertEquals(List.of(counted.high(), counted.low()), List.of(kept.high(), kept.low()));
     }
 

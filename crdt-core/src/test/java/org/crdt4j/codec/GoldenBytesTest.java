@@ -33,7 +33,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.document.Document;
-import org.crdt4j.document.Field;
+import org.crdt4j.document.FieldName;
 import org.crdt4j.document.Kind;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.EnableWinsFlag;
@@ -238,7 +238,7 @@ final class GoldenBytesTest {
                     document.at("x").increment(replica == ALICE ? 3 : -4);
                     document.at("d", "m").assignMultiValue(replica == ALICE);
                     document.updateField(
-                            new Field("d", Kind.DOCUMENT),
+                            new FieldName("d", Kind.DOCUMENT),
                             nested -> ((Document) nested).at("s").add("e"));
                     document.at("f").enable();
                     document.at("gone").add("y");

@@ -33,7 +33,7 @@ import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.document.Document;
-import org.crdt4j.document.Field;
+import org.crdt4j.document.FieldName;
 import org.crdt4j.document.FieldStore;
 import org.crdt4j.document.Place;
 import org.crdt4j.flag.DisableWinsFlag;
@@ -42,7 +42,7 @@ import org.crdt4j.flag.GrowOnlyFlag;
 import org.crdt4j.log.CausalLog;
 import org.crdt4j.log.Reservations;
 import org.crdt4j.map.ExpiringMap;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.map.MultiMap;
 import org.crdt4j.map.ObservedRemoveMap;
@@ -231,7 +231,7 @@ public record TypeCase<T extends Crdt<D, ?>, D extends Delta<D>>(
         });
     }
 
-    private static Causal<DotMap<Field, KeyStore<FieldStore>>> changeDocument(Document document, Random random) {
+    private static Causal<DotMap<FieldName, KeyedStore<FieldStore>>> changeDocument(Document document, Random random) {
         String name = List.of("a", "b", "grüße").get(random.nextInt(3));
         Place place = random.nextInt(3) == 0
                 ? document.at(name)

@@ -20,6 +20,7 @@ import org.crdt4j.document.Document;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.log.CausalLog;
+import org.crdt4j.map.ExpiredKeys;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.map.MultiMap;
@@ -90,9 +91,9 @@ final class EmptinessTest {
                 ReplicaContext.of(ReplicaId.of(1), new HybridClock(() -> Instant.EPOCH), () -> nanos));
         map.put("ann", "here", LEASE);
         nanos += LEASE.toNanos();
-        assertEquals(Set.of("ann"), map.expire());
+        assertEquals(Set.of("ann"), ExpiredKeys.of(map));
         assertTrue(map.isEmpty());
-        assertFalse(map.hasNoContent());
+        assertFalse(CausalInternals.hasNoContent(map));
     }
 
     @Test
@@ -103,7 +104,7 @@ final class EmptinessTest {
         var reader = new CausalLog<String>();
         reader.join(answer);
         assertTrue(reader.isEmpty());
-        assertFalse(reader.hasNoContent());
+        assertFalse(CausalInternals.hasNoContent(reader));
         reader.join(question);
         assertFalse(reader.isEmpty());
     }

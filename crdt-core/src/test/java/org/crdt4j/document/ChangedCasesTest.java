@@ -151,7 +151,7 @@ class ChangedCasesTest {
         Replica newer = writing(histories(), newOrder(New.Speed.SLOW));
         Replica older = Replica.builder("older").open();
         send(newer, older);
-        older.document("order").update(Old.Order.class, order -> new Old.Order(order.delivery(), Set.of()));
+        older.document("order").updateOrCreate(Old.Order.class, order -> new Old.Order(order.delivery(), Set.of()));
         send(older, newer);
         assertEquals(
                 new New.Order(newOrder(New.Speed.SLOW).delivery(), Set.of()),
@@ -166,7 +166,7 @@ class ChangedCasesTest {
         newer.parts().uncheckedDeltasSince(older.version()).forEach(older::receive);
         assertThrows(IncompatibleTypeException.class, () -> handle.read(Old.Order.class));
         assertEquals(Set.of(new Old.Pickup()), handle.read(Offers.class).offered());
-        older.receive(newer.capabilities());
+        older.receive(newer.parts().capabilities());
         assertEquals(oldOrder(Old.Speed.SLOW, -1), handle.read(Old.Order.class));
     }
 

@@ -58,7 +58,7 @@ final class DeletedRecordsTest extends TwoWriters {
         bob.write(edited);
         assertFound(null);
 
-        bob.update(Boat.class, it -> new Boat("Tern", it.port(), it.flag(), it.crew()));
+        bob.updateOrCreate(Boat.class, it -> new Boat("Tern", it.port(), it.flag(), it.crew()));
 
         assertFound(new Boat("Tern", null, null, Set.of()));
         assertEquals(Map.of("name", "Tern"), ann.toMap());
@@ -163,7 +163,7 @@ final class DeletedRecordsTest extends TwoWriters {
         ReplicatedDocument unread = RemovedRecordsTest.copyOf(dublin).document("shared");
         assertEquals(Optional.of(new Stop(2, "Vigo")), unread.find(Stop.class));
         assertTrue(unread.exists());
-        ann.update(Stop.class, it -> new Stop(3, it.port()));
+        ann.updateOrCreate(Stop.class, it -> new Stop(3, it.port()));
         assertAgreeOn(new Stop(3, "Vigo"));
     }
 
@@ -270,7 +270,7 @@ final class DeletedRecordsTest extends TwoWriters {
             other.document("boat").write(new Boat("Gull", "Cork", null, Set.of("Ann", "Bob")));
             other.deltasSince(one.version()).forEach(one::receive);
 
-            one.document("boat").update(Boat.class, it -> new Boat(it.name(), it.port(), "IE", it.crew()));
+            one.document("boat").updateOrCreate(Boat.class, it -> new Boat(it.name(), it.port(), "IE", it.crew()));
             one.deltasSince(other.version()).forEach(other::receive);
             other.expire();
 
@@ -324,7 +324,7 @@ final class DeletedRecordsTest extends TwoWriters {
         ann.delete();
         bob.write(new Cruise("South", skipper, stops));
         bob.write(new Cruise(null, skipper, stops));
-        assertFalse(bob.snapshot().containsKey(new Field("title", Kind.REGISTER)));
+        assertFalse(bob.snapshot().containsKey(new FieldName("title", Kind.REGISTER)));
 
         assertAgreeOn(new Cruise(null, null, isWhole ? stops : List.of()));
         assertEquals(isWhole, ann.exists());

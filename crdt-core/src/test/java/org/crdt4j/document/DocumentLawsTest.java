@@ -24,7 +24,7 @@ import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.flag.EnableWinsFlagLawsTest;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.crdt4j.register.LastWriterWinsRegisterLawsTest;
 import org.crdt4j.register.MultiValueRegisterLawsTest;
 import org.crdt4j.sequence.MovableList;
@@ -110,7 +110,10 @@ public final class DocumentLawsTest {
     }
 
     public static Subject<
-                    Document, Causal<DotMap<Field, KeyStore<FieldStore>>>, MapChange<FieldPath, Optional<Object>>, Op>
+                    Document,
+                    Causal<DotMap<FieldName, KeyedStore<FieldStore>>>,
+                    MapChange<FieldPath, Optional<Object>>,
+                    Op>
             subject() {
         return Subject.of(
                         Document.type(),
@@ -162,7 +165,7 @@ public final class DocumentLawsTest {
         };
     }
 
-    public static Causal<DotMap<Field, KeyStore<FieldStore>>> apply(Document document, Op op) {
+    public static Causal<DotMap<FieldName, KeyedStore<FieldStore>>> apply(Document document, Op op) {
         if (op.verb == Verb.CLEAR) {
             return document.clear();
         }
@@ -197,12 +200,12 @@ public final class DocumentLawsTest {
         return op.verb == Verb.REDUCE ? place.disable() : place.enable();
     }
 
-    public static Map<Field, Object> fields(History<Op> history) {
+    public static Map<FieldName, Object> fields(History<Op> history) {
         return value(List.of(), history);
     }
 
-    private static Map<Field, Object> value(List<String> prefix, History<Op> history) {
-        Map<Field, Object> fields = new HashMap<>();
+    private static Map<FieldName, Object> value(List<String> prefix, History<Op> history) {
+        Map<FieldName, Object> fields = new HashMap<>();
         for (FieldPath leaf : LEAVES) {
             int depth = prefix.size();
             if (leaf.names().size() > depth && leaf.names().subList(0, depth).equals(prefix)) {
@@ -210,7 +213,7 @@ public final class DocumentLawsTest {
                 FieldPath field = isNested ? new FieldPath(leaf.names().subList(0, depth + 1), Kind.DOCUMENT) : leaf;
                 Object value = isNested ? value(field.names(), history) : leafValue(field, history);
                 if (isChanged(field, history) || isHolding(field, value, history)) {
-                    fields.put(new Field(field.names().get(depth), field.kind()), value);
+                    fields.put(new FieldName(field.names().get(depth), field.kind()), value);
                 }
             }
         }
@@ -351,7 +354,7 @@ public final class DocumentLawsTest {
 
     private static void flatten(List<String> prefix, Map<?, ?> fields, Map<FieldPath, Object> flat) {
         fields.forEach((key, value) -> {
-            Field field = (Field) key;
+            FieldName field = (FieldName) key;
             List<String> names = new ArrayList<>(prefix);
             names.add(field.name());
             if (field.kind() == Kind.DOCUMENT) {
@@ -363,14 +366,14 @@ public final class DocumentLawsTest {
         });
     }
 
-    private static Map<Field, Object> nested(List<String> prefix, Map<FieldPath, Object> flat) {
-        Map<Field, Object> fields = new HashMap<>();
+    private static Map<FieldName, Object> nested(List<String> prefix, Map<FieldPath, Object> flat) {
+        Map<FieldName, Object> fields = new HashMap<>();
         Set<FieldPath> all = new HashSet<>(flat.keySet());
         for (FieldPath path : all) {
             int depth = path.names().size() - 1;
             if (path.names().subList(0, depth).equals(prefix)) {
                 fields.put(
-                        new Field(path.names().get(depth), path.kind()),
+                        new FieldName(path.names().get(depth), path.kind()),
                         path.kind() == Kind.DOCUMENT ? nested(path.names(), flat) : flat.get(path));
             }
         }

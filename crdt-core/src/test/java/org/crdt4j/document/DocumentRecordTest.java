@@ -110,7 +110,7 @@ class DocumentRecordTest {
     void writingWhatIsThere_saysNothing() {
         dublin.write(ANN);
         assertTrue(dublin.write(ANN).isBottom());
-        assertTrue(dublin.update(Profile.class, same -> same).isBottom());
+        assertTrue(dublin.updateOrCreate(Profile.class, same -> same).isBottom());
     }
 
     @Test
@@ -130,7 +130,8 @@ class DocumentRecordTest {
         dublin.write(ANN);
         exchange();
         Profile read = dublin.read(Profile.class);
-        madrid.update(Profile.class, ann -> ann.withTags("a", "y").withVisits(5).withName("Anne"));
+        madrid.updateOrCreate(
+                Profile.class, ann -> ann.withTags("a", "y").withVisits(5).withName("Anne"));
         exchange();
         dublin.write(read, read.withTags("a", "x").withVisits(2));
         assertEquals(ANN.withName("Anne").withTags("a", "x", "y").withVisits(6), dublin.read(Profile.class));
@@ -160,7 +161,7 @@ class DocumentRecordTest {
                 Optional.of(Address.NOWHERE));
         madrid.write(upgraded);
         exchange();
-        dublin.update(Profile.class, old -> old.withName("Anna"));
+        dublin.updateOrCreate(Profile.class, old -> old.withName("Anna"));
         Document third = DocumentTest.document(3);
         third.join(CODEC.decode(Document.type(), CODEC.encode(Document.type(), dublin.state())));
         NewProfile read = third.read(NewProfile.class);
@@ -180,15 +181,15 @@ class DocumentRecordTest {
         dublin.write(new Nullable1("Annie", 7));
         dublin.write(new Nullable1("Annie", null));
         assertEquals(new Nullable1("Annie", null), dublin.read(Nullable1.class));
-        assertEquals(Set.of(new Field("nick", Kind.REGISTER)), dublin.keys());
+        assertEquals(Set.of(new FieldName("nick", Kind.REGISTER)), dublin.keys());
 
         dublin.write(new Nullable1(null, 7));
         assertEquals(new Nullable1(null, 7), dublin.read(Nullable1.class));
         assertEquals(
                 Map.of(
-                        new Field("nick", Kind.REGISTER),
+                        new FieldName("nick", Kind.REGISTER),
                         Optional.empty(),
-                        new Field("age", Kind.REGISTER),
+                        new FieldName("age", Kind.REGISTER),
                         Optional.of(7)),
                 dublin.value(),
                 "the first register stays, in case another replica clears the rest");
@@ -480,7 +481,7 @@ class DocumentRecordTest {
         assertEquals(ANN, madrid.read(Profile.class));
         madrid.join(dublin.write(ANN, ANN.withName("Anne")));
         assertEquals("Anne", madrid.read(Profile.class).name);
-        madrid.join(dublin.update(Profile.class, ann -> ann.withVisits(5)));
+        madrid.join(dublin.updateOrCreate(Profile.class, ann -> ann.withVisits(5)));
         assertEquals(5, madrid.read(Profile.class).visits);
         assertEquals(dublin, madrid);
     }
@@ -507,7 +508,7 @@ class DocumentRecordTest {
         assertEquals(1, dublin.at("visits").count());
         assertEquals(Set.of("a"), dublin.at("tags").elements());
         assertTrue(dublin.at("vip").isEnabled());
-        dublin.update(Profile.class, ann -> new Profile(ann.name, 0, Set.of(), ann.address, false));
+        dublin.updateOrCreate(Profile.class, ann -> new Profile(ann.name, 0, Set.of(), ann.address, false));
         assertFalse(dublin.at("vip").isEnabled());
         assertEquals(Map.of(), Map.copyOf(madrid.value()));
     }

@@ -142,7 +142,9 @@ class DocumentTest {
         dublin.at("tags").remove("a");
         dublin.at("on").enable();
         dublin.at("on").disable();
-        assertEquals(Map.of(new Field("tags", Kind.SET), Set.of(), new Field("on", Kind.FLAG), false), dublin.value());
+        assertEquals(
+                Map.of(new FieldName("tags", Kind.SET), Set.of(), new FieldName("on", Kind.FLAG), false),
+                dublin.value());
     }
 
     @Test
@@ -153,7 +155,7 @@ class DocumentTest {
         dublin.at("tags").add("a");
         assertTrue(dublin.at("tags").remove("b").isBottom());
         assertTrue(dublin.at("tags", "b").remove().isBottom());
-        assertEquals(Set.of(new Field("tags", Kind.SET)), dublin.keys());
+        assertEquals(Set.of(new FieldName("tags", Kind.SET)), dublin.keys());
     }
 
     @Test
@@ -299,7 +301,7 @@ class DocumentTest {
         one.remove("ann");
         other.update("ann", person -> person.at("visits").increment(1));
         one.join(other.state());
-        assertEquals(Map.of("ann", Map.of(new Field("visits", Kind.COUNTER), 1L)), one.value());
+        assertEquals(Map.of("ann", Map.of(new FieldName("visits", Kind.COUNTER), 1L)), one.value());
     }
 
     @Test

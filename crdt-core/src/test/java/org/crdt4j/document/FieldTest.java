@@ -23,14 +23,14 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 
 /** The names, addresses and stores of fields. */
 class FieldTest {
 
-    private static final Field X = new Field("x", Kind.SET);
+    private static final FieldName X = new FieldName("x", Kind.SET);
     private static final Dot DOT = new Dot(ReplicaId.of(1), 3);
 
     private static List<String> visibleDots(CausalCrdt<?, ?> object) {
@@ -45,26 +45,29 @@ class FieldTest {
 
     @Test
     void fields_areEqualIfNameAndKindAre() {
-        assertEquals(X, new Field("x", Kind.SET));
-        assertEquals(X.hashCode(), new Field("x", Kind.SET).hashCode());
-        assertNotEquals(X, new Field("x", Kind.FLAG));
-        assertNotEquals(X, new Field("y", Kind.SET));
+        assertEquals(X, new FieldName("x", Kind.SET));
+        assertEquals(X.hashCode(), new FieldName("x", Kind.SET).hashCode());
+        assertNotEquals(X, new FieldName("x", Kind.FLAG));
+        assertNotEquals(X, new FieldName("y", Kind.SET));
         assertNotEquals(X, (Object) "x (SET)");
         assertEquals("x (SET)", X.toString());
-        assertThrows(IllegalArgumentException.class, () -> new Field("", Kind.SET));
+        assertThrows(IllegalArgumentException.class, () -> new FieldName("", Kind.SET));
     }
 
     /** So the order in hash tables is the same in every process, and fields do not share one bucket. */
     @Test
     void hashCode_isMadeOfNameAndNumberOfTheKind() {
         assertEquals(31 * "x".hashCode() + 4, X.hashCode());
-        assertEquals(31 * "y".hashCode() + 6, new Field("y", Kind.DOCUMENT).hashCode());
+        assertEquals(31 * "y".hashCode() + 6, new FieldName("y", Kind.DOCUMENT).hashCode());
     }
 
     @Test
     void fields_areOrderedByName_thenByTheNumberOfTheKind() {
-        List<Field> ordered =
-                List.of(new Field("a", Kind.DOCUMENT), new Field("x", Kind.REGISTER), X, new Field("x", Kind.DOCUMENT));
+        List<FieldName> ordered = List.of(
+                new FieldName("a", Kind.DOCUMENT),
+                new FieldName("x", Kind.REGISTER),
+                X,
+                new FieldName("x", Kind.DOCUMENT));
         assertEquals(
                 ordered,
                 Stream.of(ordered.get(3), ordered.get(2), ordered.get(0), ordered.get(1))
@@ -149,21 +152,22 @@ class FieldTest {
 
     @Test
     void documentTooDeep_isNotWritten() {
-        DotMap<Field, KeyStore<FieldStore>> store = DotMap.touching(
-                X, new KeyStore<>(DotSet.of(DOT), FieldObject.type(Kind.SET).bottomStore()));
+        DotMap<FieldName, KeyedStore<FieldStore>> store = DotMap.touching(
+                X, new KeyedStore<>(DotSet.of(DOT), FieldObject.type(Kind.SET).bottomStore()));
         for (int depth = 1; depth < Document.MAX_DEPTH; depth++) {
             store = nested(store);
         }
-        DotMap<Field, KeyStore<FieldStore>> deepest = store;
+        DotMap<FieldName, KeyedStore<FieldStore>> deepest = store;
         assertTrue(Codec.standard().encode(Document.type().storeFormat(), deepest).length > 0);
         assertThrows(
                 LimitExceededException.class,
                 () -> Codec.standard().encode(Document.type().storeFormat(), nested(deepest)));
     }
 
-    private static DotMap<Field, KeyStore<FieldStore>> nested(DotMap<Field, KeyStore<FieldStore>> inside) {
+    private static DotMap<FieldName, KeyedStore<FieldStore>> nested(DotMap<FieldName, KeyedStore<FieldStore>> inside) {
         return DotMap.touching(
-                new Field("d", Kind.DOCUMENT), new KeyStore<>(DotSet.empty(), new FieldStore(Kind.DOCUMENT, inside)));
+                new FieldName("d", Kind.DOCUMENT),
+                new KeyedStore<>(DotSet.empty(), new FieldStore(Kind.DOCUMENT, inside)));
     }
 
     @SuppressWarnings("unchecked") // the live object of a set field

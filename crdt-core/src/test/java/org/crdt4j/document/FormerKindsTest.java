@@ -54,7 +54,7 @@ class FormerKindsTest {
     @ParameterizedTest
     @EnumSource(names = {"REGISTER", "LIST", "MOVABLE_LIST"})
     void storedList_staysReadableForBothVersions_untilItIsConverted(Kind kind) {
-        bob.update(as(kind), it -> new OldPlan(List.of(ROOF, DOOR)));
+        bob.updateOrCreate(as(kind), it -> new OldPlan(List.of(ROOF, DOOR)));
         exchange();
         assertEquals(new Plan(List.of(ROOF, DOOR)), ann.read(Plan.class));
         assertEquals(Optional.of(DOOR), ann.read(it -> tasks(it).find(2)));
@@ -79,7 +79,7 @@ class FormerKindsTest {
     @EnumSource(names = {"REGISTER", "LIST", "MOVABLE_LIST"})
     void itemsThatAnOldVersionAddsToAConvertedList_areShown_andTakenOverByTheNextChange(Kind kind) {
         ann.write(new Plan(List.of(ROOF)));
-        bob.update(as(kind), it -> new OldPlan(List.of(DOOR, WALL)));
+        bob.updateOrCreate(as(kind), it -> new OldPlan(List.of(DOOR, WALL)));
         exchange();
         assertEquals(new Plan(List.of(ROOF, DOOR, WALL)), ann.read(Plan.class));
 
@@ -87,7 +87,8 @@ class FormerKindsTest {
         assertEquals(new Plan(List.of(DOOR, ROOF, WALL)), ann.read(Plan.class));
         assertEquals(Set.of(Kind.DOCUMENT), ann.read(it -> it.at("tasks").kinds()));
 
-        ann.update(as(kind), it -> new OldPlan(List.of(new Task(4, "gate", false), new Task(5, "path", false))));
+        ann.updateOrCreate(
+                as(kind), it -> new OldPlan(List.of(new Task(4, "gate", false), new Task(5, "path", false))));
         ann.update(it -> assertTrue(tasks(it).remove(4)));
         assertEquals(new Plan(List.of(DOOR, ROOF, WALL, new Task(5, "path", false))), ann.read(Plan.class));
     }
@@ -95,7 +96,7 @@ class FormerKindsTest {
     @Test
     void storedListWithOneIdTwice_isShown_andConvertedOnlyAfterOneIsRemoved() {
         List<Task> twice = List.of(ROOF, new Task(1, "roof", true));
-        ann.update(as(Kind.LIST), it -> new OldPlan(twice));
+        ann.updateOrCreate(as(Kind.LIST), it -> new OldPlan(twice));
 
         assertThrows(
                 IllegalArgumentException.class, () -> ann.update(it -> tasks(it).convert()));

@@ -91,7 +91,7 @@ final class HiddenPartsTest extends TwoWriters {
 
         assertThrows(
                 IllegalStateException.class,
-                () -> ann.update(Hotel.class, it -> Hotel.of("Inn", new Stay("Ann", 1, 9))));
+                () -> ann.updateOrCreate(Hotel.class, it -> Hotel.of("Inn", new Stay("Ann", 1, 9))));
         assertEquals(new Ends(Optional.of(new End(5))), ann.read(Ends.class));
     }
 
@@ -142,7 +142,7 @@ final class HiddenPartsTest extends TwoWriters {
 
         assertThrows(
                 IllegalStateException.class,
-                () -> ann.update(
+                () -> ann.updateOrCreate(
                         People.class, it -> new People(Optional.of(new Person("Bob", "b@example.org", "112")))));
     }
 
@@ -324,10 +324,11 @@ final class HiddenPartsTest extends TwoWriters {
         assertEquals(Set.of(ROOM, SUITE), ann.hiddenParts(Hotel.class).keySet());
         assertThrows(
                 IllegalStateException.class,
-                () -> ann.update(Hotel.class, it -> new Hotel("Inn", Map.of("1", later), Optional.empty(), List.of())));
+                () -> ann.updateOrCreate(
+                        Hotel.class, it -> new Hotel("Inn", Map.of("1", later), Optional.empty(), List.of())));
         assertThrows(
                 IllegalStateException.class,
-                () -> ann.update(Hotel.class, it -> new Hotel("Inn", Map.of(), Optional.of(later), List.of())));
+                () -> ann.updateOrCreate(Hotel.class, it -> new Hotel("Inn", Map.of(), Optional.of(later), List.of())));
         assertEquals(written, dublin.version());
     }
 
@@ -361,7 +362,7 @@ final class HiddenPartsTest extends TwoWriters {
         bob.write(Hotel.without("Inn"));
         assertAgreeOn(Hotel.without("Inn"));
 
-        ann.update(Hotel.class, it -> hotel);
+        ann.updateOrCreate(Hotel.class, it -> hotel);
 
         assertAgreeOn(hotel);
     }

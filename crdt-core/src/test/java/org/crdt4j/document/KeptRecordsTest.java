@@ -66,7 +66,7 @@ final class KeptRecordsTest extends TwoWriters {
         Album first = ann.read(Album.class);
         for (int index : new int[] {0, 255, 256, 511, 512, 599}) {
             expected = expected.played(index);
-            ann.update(Album.class, it -> it.played(index));
+            ann.updateOrCreate(Album.class, it -> it.played(index));
             assertEquals(expected, ann.read(Album.class));
         }
 
@@ -83,7 +83,7 @@ final class KeptRecordsTest extends TwoWriters {
         Album first = ann.read(Album.class);
         assertSame(first, ann.read(Album.class));
 
-        dublin.update(transaction -> transaction.document("shared").update(Album.class, it -> it.played(1)));
+        dublin.update(transaction -> transaction.document("shared").updateOrCreate(Album.class, it -> it.played(1)));
         bob.update(it -> songsIn(it).moveToEnd(0));
         bob.update(it -> it.at("bonus", "a", "plays").assign(7));
         exchange();
@@ -113,7 +113,7 @@ final class KeptRecordsTest extends TwoWriters {
         for (int round = 0; round < 6; round++) {
             exchange();
             long before = threads.getCurrentThreadAllocatedBytes();
-            writer.update(Album.class, it -> it.played(3));
+            writer.updateOrCreate(Album.class, it -> it.played(3));
             assertEquals(round + 1, writer.read(Album.class).songs().get(3).plays());
             assertEquals(round, reader.read(Album.class).songs().get(3).plays());
             least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
@@ -161,7 +161,7 @@ final class KeptRecordsTest extends TwoWriters {
         assertThrows(
                 IllegalStateException.class,
                 () -> dublin.update(transaction -> {
-                    transaction.document("shared").update(Album.class, it -> it.played(1));
+                    transaction.document("shared").updateOrCreate(Album.class, it -> it.played(1));
                     throw new IllegalStateException(
                             transaction.document("shared").read(Album.class).toString());
                 }));
@@ -210,7 +210,7 @@ final class KeptRecordsTest extends TwoWriters {
         long bytes = IntStream.range(0, 6)
                 .mapToLong(index -> {
                     long before = threads.getCurrentThreadAllocatedBytes();
-                    ann.update(Album.class, it -> it.played(index));
+                    ann.updateOrCreate(Album.class, it -> it.played(index));
                     return threads.getCurrentThreadAllocatedBytes() - before;
                 })
                 .min()

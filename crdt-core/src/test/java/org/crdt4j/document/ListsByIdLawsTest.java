@@ -39,6 +39,7 @@ class ListsByIdLawsTest {
 
         User(int id, List<byte[]> network) {
             replica = Replica.builder("user" + id)
+                    .parts()
                     .id(ReplicaId.of(id))
                     .time(() -> Instant.EPOCH)
                     .open();

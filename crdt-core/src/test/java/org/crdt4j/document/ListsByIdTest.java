@@ -35,8 +35,8 @@ class ListsByIdTest extends TwoWriters {
     @Test
     void tickRewordingAndNotesOfOneItem_areAllKept() {
         bothHave(planOf(0, 1));
-        ann.update(Plan.class, it -> it.with(0, task -> task.ticked().noting("moss")));
-        bob.update(
+        ann.updateOrCreate(Plan.class, it -> it.with(0, task -> task.ticked().noting("moss")));
+        bob.updateOrCreate(
                 Plan.class,
                 it -> it.with(0, task -> task.ticked().titled("roof").noting("leak")));
 
@@ -203,7 +203,7 @@ class ListsByIdTest extends TwoWriters {
 
     @Test
     void policy_declaresAListWithoutAnnotations() {
-        ann.update(Policy.of(Undeclared.class).byId("tasks", "id"), it -> new Undeclared(List.of(task(1))));
+        ann.updateOrCreate(Policy.of(Undeclared.class).byId("tasks", "id"), it -> new Undeclared(List.of(task(1))));
 
         assertAgreeOn(planOf(1));
     }
@@ -280,7 +280,7 @@ class ListsByIdTest extends TwoWriters {
         FieldPath item = FieldPath.of(Kind.DOCUMENT, "tasks", "1");
         FieldPath done = FieldPath.of(Kind.REGISTER, "tasks", "1", "done");
 
-        bob.update(Plan.class, it -> it.with(1, Task::ticked));
+        bob.updateOrCreate(Plan.class, it -> it.with(1, Task::ticked));
         ann.write(planOf(2));
         List<MapChange<FieldPath, Optional<Object>>> ofRemoval = List.copyOf(atAnn);
         exchange();
@@ -299,7 +299,7 @@ class ListsByIdTest extends TwoWriters {
         bothHave(before);
         ann.write(before, after);
         exchange();
-        bob.update(Plan.class, it -> it.with(3, task -> task.titled("roof")));
+        bob.updateOrCreate(Plan.class, it -> it.with(3, task -> task.titled("roof")));
         exchange();
 
         ann.write(after, before);
@@ -351,7 +351,8 @@ class ListsByIdTest extends TwoWriters {
             first.checkpoint();
             first.document("shared").write(planOf(3, 2, 4));
         }
-        bob.update(Plan.class, it -> it.with(1, task -> task.noting("late")).with(2, Task::ticked));
+        bob.updateOrCreate(
+                Plan.class, it -> it.with(1, task -> task.noting("late")).with(2, Task::ticked));
 
         try (Replica second = Replica.builder("stored").storage(storage).open()) {
             madrid.deltasSince(second.version()).forEach(second::receive);

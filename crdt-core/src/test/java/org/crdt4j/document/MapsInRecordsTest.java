@@ -126,8 +126,8 @@ class MapsInRecordsTest extends TwoWriters {
     @Test
     void policy_declaresAMapWithoutAnnotations() {
         Policy<Plain> policy = Policy.of(Plain.class).byKey("entries", MapKind.QUANTITIES);
-        ann.update(policy, it -> new Plain(Map.of("milk", 1)));
-        bob.update(policy, it -> new Plain(Map.of("milk", 2)));
+        ann.updateOrCreate(policy, it -> new Plain(Map.of("milk", 1)));
+        bob.updateOrCreate(policy, it -> new Plain(Map.of("milk", 2)));
 
         assertAgreeOn(new Cart(Map.of("milk", 3)));
     }

@@ -45,7 +45,7 @@ final class RecordCostsTest {
                 R next = versions.apply(version);
                 Class<R> type = (Class<R>) next.getClass();
                 long before = threads.getCurrentThreadAllocatedBytes();
-                document.update(type, it -> next);
+                document.updateOrCreate(type, it -> next);
                 least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
                 assertEquals(next, document.read(type));
             }

@@ -54,8 +54,8 @@ final class RecordMarkTest extends TwoWriters {
                 edit("first element", it -> it.write(new Boat("Gull", "Cork", null, Set.of("Eve"), 0, List.of()))),
                 edit("first value", it -> it.write(new Boat("Gull", "Cork", "IE", Set.of(), 0, List.of()))),
                 edit("null and a count", it -> it.write(new Boat(null, "Cork", null, Set.of(), 1, List.of()))),
-                edit("smaller class", it -> it.update(Trips.class, old -> new Trips(1))),
-                edit("smaller class with a register", it -> it.update(Flag.class, old -> new Flag("IE"))),
+                edit("smaller class", it -> it.updateOrCreate(Trips.class, old -> new Trips(1))),
+                edit("smaller class with a register", it -> it.updateOrCreate(Flag.class, old -> new Flag("IE"))),
                 byPath(
                         "first item",
                         it -> it.at("stops").records(Stop.class, "id").add(new Stop(1, "Vigo"))));

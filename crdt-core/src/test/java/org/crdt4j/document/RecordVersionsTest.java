@@ -244,7 +244,7 @@ class RecordVersionsTest extends TwoWriters {
     void mapInARegister_isReadWithTheDeclaredIntegers() {
         bothHave(new NarrowMap(Map.of(1, List.of(10), 2, List.of(20))));
 
-        bob.update(WideMap.class, it -> new WideMap(Map.of(2L, it.map().getOrDefault(2L, List.of()))));
+        bob.updateOrCreate(WideMap.class, it -> new WideMap(Map.of(2L, it.map().getOrDefault(2L, List.of()))));
 
         assertAgreeOn(new WideMap(Map.of(2L, List.of(20L))));
         assertAgreeOn(new NarrowMap(Map.of(2, List.of(20))));
@@ -261,7 +261,7 @@ class RecordVersionsTest extends TwoWriters {
         exchange();
         Set<String> both = Set.of("open", "closed");
 
-        ann.update(Ticket.class, it -> new Ticket(it.status(), "one"));
+        ann.updateOrCreate(Ticket.class, it -> new Ticket(it.status(), "one"));
         ann.write(new Ticket(both, "one"), new Ticket(both, "two"));
         ann.write(new Ticket(both, "three"));
 

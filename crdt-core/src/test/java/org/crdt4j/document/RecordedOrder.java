@@ -14,7 +14,7 @@ import org.crdt4j.set.AddWinsSet;
 /** Writes an order with the dots that it has in the recorded serial forms of 0.6.0, which took its list as the witness of an edit. */
 public final class RecordedOrder {
 
-    private static final Field SIZES = new Field("sizes", Kind.LIST);
+    private static final FieldName SIZES = new FieldName("sizes", Kind.LIST);
 
     private final Document document;
     private final boolean isPartial;
@@ -22,7 +22,7 @@ public final class RecordedOrder {
 
     private RecordedOrder(Document document) {
         this.document = document;
-        isPartial = document.hasContent(new Field("a", Kind.DOCUMENT));
+        isPartial = document.hasContent(new FieldName("a", Kind.DOCUMENT));
     }
 
     /** Writes the order with a number. */
@@ -36,7 +36,7 @@ public final class RecordedOrder {
         assign("name", "o" + number);
         change(SIZES, (Sequence<Integer> sizes) -> sizes.edit(sizes.snapshot(), List.of(number, 1)));
         if (document.at("tags").elements().isEmpty()) {
-            change(new Field("tags", Kind.SET), (AddWinsSet<String> tags) -> tags.add("x"));
+            change(new FieldName("tags", Kind.SET), (AddWinsSet<String> tags) -> tags.add("x"));
         }
         assign("parts", Map.of("k", List.of(number)));
         assign("price", BigDecimal.valueOf(number));
@@ -46,11 +46,11 @@ public final class RecordedOrder {
     }
 
     private void assign(String name, Object value) {
-        change(new Field(name, Kind.REGISTER), (LastWriterWinsRegister<Object> register) -> register.assign(value));
+        change(new FieldName(name, Kind.REGISTER), (LastWriterWinsRegister<Object> register) -> register.assign(value));
     }
 
     @SuppressWarnings("unchecked") // callers pass the type that belongs to the kind
-    private <T> void change(Field field, Consumer<T> mutators) {
+    private <T> void change(FieldName field, Consumer<T> mutators) {
         boolean isEdit = isPartial && document.hasDot(field);
         boolean isAdded = isPartial && !isEdit && document.has(SIZES, KeyRole.WRITTEN);
         needsWitness |= isAdded;

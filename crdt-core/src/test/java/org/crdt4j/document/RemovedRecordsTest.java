@@ -45,7 +45,7 @@ final class RemovedRecordsTest extends TwoWriters {
         bob.write(Shelf.of(new Box("pins", 5, 4)));
         assertAgreeOn(EMPTY);
 
-        ann.update(Shelf.class, it -> new Shelf(Map.of("b", new Box("tacks", 1, 1)), Optional.empty()));
+        ann.updateOrCreate(Shelf.class, it -> new Shelf(Map.of("b", new Box("tacks", 1, 1)), Optional.empty()));
         assertEquals(
                 Set.of(FieldPath.of(Kind.DOCUMENT, "boxes", "a"), FieldPath.of(Kind.DOCUMENT, "spare")),
                 ann.hiddenParts(Shelf.class).keySet());
@@ -115,7 +115,7 @@ final class RemovedRecordsTest extends TwoWriters {
     @Test
     void editOfARecordThatAConstructorHasSupplied_storesItWhole() {
         Stocked edited = new Stocked(Optional.of(new Box("pins", 3, 4)));
-        ann.update(Stocked.class, it -> edited);
+        ann.updateOrCreate(Stocked.class, it -> edited);
 
         assertAgreeOn(edited);
     }

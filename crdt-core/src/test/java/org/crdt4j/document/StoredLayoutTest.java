@@ -98,7 +98,7 @@ final class StoredLayoutTest extends TwoWriters {
 
         for (Record edit : List.of(new Longer.Stop(1, "Vigo", 5), new Stop(1, "Oslo"))) {
             assertEquals(
-                    Set.of(new Field("town", Kind.REGISTER)),
+                    Set.of(new FieldName("town", Kind.REGISTER)),
                     document.write(edit).store().keys());
         }
     }

@@ -83,7 +83,7 @@ final class StoredRegistersTest extends TwoWriters {
     @Test
     void otherComponents_areChangedBeforeAndBesideTheMigration() {
         bothHave(new Whole<>("Gull", 7));
-        bob.update(Counted.class, it -> new Counted("Tern", it.part()));
+        bob.updateOrCreate(Counted.class, it -> new Counted("Tern", it.part()));
         migrate(Counted.class, "part");
         assertAgreeOn(new Counted("Tern", 7));
 
@@ -153,7 +153,7 @@ final class StoredRegistersTest extends TwoWriters {
         oslo.document("shared").write(new Later("Gull"));
         oslo.deltasSince(dublin.version()).forEach(dublin::receive);
 
-        ann.update(Counted.class, it -> new Counted(it.name(), it.part() + 1));
+        ann.updateOrCreate(Counted.class, it -> new Counted(it.name(), it.part() + 1));
 
         assertAgreeOn(new Counted("Gull", 1));
     }

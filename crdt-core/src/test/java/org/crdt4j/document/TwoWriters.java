@@ -12,8 +12,8 @@ import org.crdt4j.replica.types.Restoring;
 /** One document at two replicas, which see each other's changes only when they are told to. */
 abstract class TwoWriters {
 
-    final Replica dublin = Replica.builder("dublin").id(ReplicaId.of(1)).open();
-    final Replica madrid = Replica.builder("madrid").id(ReplicaId.of(2)).open();
+    final Replica dublin = Replica.builder("dublin").parts().id(ReplicaId.of(1)).open();
+    final Replica madrid = Replica.builder("madrid").parts().id(ReplicaId.of(2)).open();
     final ReplicatedDocument ann = dublin.document("shared");
     final ReplicatedDocument bob = madrid.document("shared");
 

@@ -112,9 +112,9 @@ final class UndeclaredCollectionsTest extends TwoWriters {
         Boat stored = new Boat(new Crew(0, List.of("Ann")), Map.of("night", List.of("Bob")));
         Boat changed = new Boat(new Crew(0, List.of("Eve")), Map.of("night", List.of()));
 
-        assertRefused(() -> ann.update(Boat.class, it -> changed));
+        assertRefused(() -> ann.updateOrCreate(Boat.class, it -> changed));
         assertAgreeOn(stored);
-        bob.update(declared, it -> changed);
+        bob.updateOrCreate(declared, it -> changed);
         assertAgreeOn(changed);
     }
 }

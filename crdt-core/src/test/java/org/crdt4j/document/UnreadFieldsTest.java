@@ -39,7 +39,7 @@ final class UnreadFieldsTest extends TwoWriters {
         record Numbered(int number, String maker) {}
         ann.write(new Tool(3, "Acme"));
 
-        ann.update(Numbered.class, it -> new Numbered(it.number(), "Bolt"));
+        ann.updateOrCreate(Numbered.class, it -> new Numbered(it.number(), "Bolt"));
 
         assertEquals(
                 Set.of(FieldPath.of(Kind.REGISTER, "id")),

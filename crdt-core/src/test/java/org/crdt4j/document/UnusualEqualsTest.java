@@ -91,7 +91,7 @@ final class UnusualEqualsTest {
     @Test
     void changeThatEqualsIgnores_isWrittenInEveryPlace() {
         document.write(Hall.of("Ann"));
-        document.update(Hall.class, hall -> Hall.of("Eve"));
+        document.updateOrCreate(Hall.class, hall -> Hall.of("Eve"));
         send();
 
         assertEquals(

@@ -55,11 +55,11 @@ final class WrittenDefaultsTest extends TwoWriters {
 
     @Test
     void firstRecord_isStoredEvenIfItHasOnlyDefaults_butUndoesNoDeletion() {
-        ann.update(Options.class, it -> DEFAULTS);
+        ann.updateOrCreate(Options.class, it -> DEFAULTS);
         bob.write(bob.read(Options.class), DEFAULTS);
-        dublin.update(transaction -> transaction.document("other").update(Options.class, it -> DEFAULTS));
+        dublin.update(transaction -> transaction.document("other").updateOrCreate(Options.class, it -> DEFAULTS));
         Document plain = new Document();
-        plain.update(Options.class, it -> DEFAULTS);
+        plain.updateOrCreate(Options.class, it -> DEFAULTS);
 
         assertEquals(Optional.of(DEFAULTS), ann.find(Options.class));
         assertEquals(Optional.of(DEFAULTS), bob.find(Options.class));
@@ -67,14 +67,14 @@ final class WrittenDefaultsTest extends TwoWriters {
         assertEquals(ann.toMap(), plain.toMap());
 
         ann.delete();
-        ann.update(Options.class, it -> DEFAULTS);
-        dublin.update(transaction -> transaction.document("shared").update(Options.class, it -> DEFAULTS));
+        ann.updateOrCreate(Options.class, it -> DEFAULTS);
+        dublin.update(transaction -> transaction.document("shared").updateOrCreate(Options.class, it -> DEFAULTS));
         assertEquals(Optional.empty(), ann.find(Options.class));
     }
 
     @Test
     void updateThatChangesNothing_makesNoEvent_andAWriteOfTheDefaultsCreatesTheDocumentOnce() {
-        ann.update(Options.class, it -> it);
+        ann.updateOrCreate(Options.class, it -> it);
         assertEquals(VersionVector.empty(), dublin.version());
 
         ann.write(DEFAULTS);
@@ -211,7 +211,7 @@ final class WrittenDefaultsTest extends TwoWriters {
     @Test
     void writeThatChangesNothing_storesNoNewDefault_andLeavesNothingBesideADeletion() {
         bothHave(new Job("Roof", null));
-        bob.update(LaterJob.class, it -> it);
+        bob.updateOrCreate(LaterJob.class, it -> it);
         bob.write(bob.read(LaterJob.class));
         ann.delete();
         exchange();
@@ -261,7 +261,7 @@ final class WrittenDefaultsTest extends TwoWriters {
         Map<String, Object> stored = Map.of("sorting", "date", "folders", List.of("inbox"));
         ann.write(new Account(plain, Map.of()));
 
-        ann.update(Account.class, it -> new Account(plain, Map.of("work", plain)));
+        ann.updateOrCreate(Account.class, it -> new Account(plain, Map.of("work", plain)));
 
         assertEquals(Map.of("main", stored, "others", Map.of("work", stored)), ann.toMap());
     }

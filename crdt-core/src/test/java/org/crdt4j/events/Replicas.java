@@ -31,6 +31,7 @@ final class Replicas {
 
     ReplicaBuilder builder(int number) {
         return Replica.builder("replica " + number)
+                .parts()
                 .id(new ReplicaId(number, 0))
                 .time((InstantSource) () -> now)
                 .ticker(() -> 0);

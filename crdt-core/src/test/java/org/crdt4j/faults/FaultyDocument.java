@@ -9,12 +9,12 @@ import org.crdt4j.document.Document;
 import org.crdt4j.document.DocumentLawsTest;
 import org.crdt4j.document.DocumentLawsTest.Op;
 import org.crdt4j.document.DocumentLawsTest.Verb;
-import org.crdt4j.document.Field;
+import org.crdt4j.document.FieldName;
 import org.crdt4j.document.FieldPath;
 import org.crdt4j.document.FieldStore;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.Place;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.crdt4j.testkit.Subject;
 
 /** The document itself, changed in ways that documents are changed wrongly. */
@@ -22,7 +22,11 @@ final class FaultyDocument {
 
     private FaultyDocument() {}
 
-    static Subject<Document, Causal<DotMap<Field, KeyStore<FieldStore>>>, MapChange<FieldPath, Optional<Object>>, Op>
+    static Subject<
+                    Document,
+                    Causal<DotMap<FieldName, KeyedStore<FieldStore>>>,
+                    MapChange<FieldPath, Optional<Object>>,
+                    Op>
             subject(Fault fault) {
         return Subject.of(
                         Document.type(),

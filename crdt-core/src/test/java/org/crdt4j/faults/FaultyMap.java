@@ -31,7 +31,7 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.testkit.History;
@@ -345,19 +345,19 @@ final class FaultyMap extends CausalCrdt<FaultyMap.Store, ValueChange<Map<String
 
     private record Format(Fault fault) implements WireFormat<Store> {
 
-        private static final WireFormat<DotMap<String, KeyStore<DotFun<Long>>>> DOTS =
+        private static final WireFormat<DotMap<String, KeyedStore<DotFun<Long>>>> DOTS =
                 ObservedRemoveMap.<String, MultiValueRegister<Long>, DotFun<Long>, ValueChange<Set<Long>>>of(
                                 MultiValueRegister.<Long>type())
                         .storeFormat();
 
         @Override
         public void write(Store store, WireOutput out) {
-            Map<String, KeyStore<DotFun<Long>>> keys = new HashMap<>();
+            Map<String, KeyedStore<DotFun<Long>>> keys = new HashMap<>();
             store.entries.forEach((key, entry) -> {
                 TreeMap<Dot, Long> sorted = new TreeMap<>(entry.counted);
                 keys.put(
                         key,
-                        new KeyStore<>(
+                        new KeyedStore<>(
                                 DotSet.of(entry.alive.toArray(new Dot[0])),
                                 DotFun.of(List.copyOf(sorted.keySet()), List.copyOf(sorted.values()))));
             });

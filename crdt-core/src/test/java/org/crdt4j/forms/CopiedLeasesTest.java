@@ -13,6 +13,7 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.map.ExpiredKeys;
 import org.crdt4j.map.ExpiringMap;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +48,7 @@ class CopiedLeasesTest {
                 Host.named("java").copy().apply(map),
                 Host.named("kryo").copy().apply(map))) {
             var copy = (ExpiringMap<?, ?>) each;
-            assertEquals(Set.of("ended"), copy.expire());
+            assertEquals(Set.of("ended"), ExpiredKeys.of(copy));
             assertEquals(Map.of("running", "b"), copy.value());
             copy.checkInvariants();
         }
@@ -68,9 +69,9 @@ class CopiedLeasesTest {
         var copies = List.of(map.fork(), mapAt(2, Instant.ofEpochSecond(9_000)).merge(map), map.merge(map));
         copies.forEach(copy -> assertEquals(Map.of("running", "b"), copy.value()));
         passed = Duration.ofMillis(9_999);
-        copies.forEach(copy -> assertEquals(Set.of(), copy.expire()));
+        copies.forEach(copy -> assertEquals(Set.of(), ExpiredKeys.of(copy)));
         passed = Duration.ofSeconds(10);
-        copies.forEach(copy -> assertEquals(Set.of("running"), copy.expire()));
+        copies.forEach(copy -> assertEquals(Set.of("running"), ExpiredKeys.of(copy)));
         copies.forEach(ExpiringMap::checkInvariants);
     }
 
@@ -83,7 +84,7 @@ class CopiedLeasesTest {
         passed = Duration.ofMinutes(5);
         sender.join(mapAt(3, Instant.EPOCH).put("new", "c", Duration.ofSeconds(5))); // a put would remove the old entry
         CODEC.mergeInto(receiver, CODEC.save(sender));
-        assertEquals(Set.of("old"), receiver.expire());
+        assertEquals(Set.of("old"), ExpiredKeys.of(receiver));
         assertFalse(CODEC.mergeInto(receiver, CODEC.save(sender)));
         assertEquals(Set.of("own", "new"), receiver.value().keySet());
     }

@@ -51,9 +51,9 @@ class ExpiringMapTest {
         inMadrid += seconds(1_000);
         exchange();
         inMadrid += seconds(9);
-        assertEquals(Set.of(), madrid.expire());
+        assertEquals(Set.of(), ExpiredKeys.of(madrid));
         inMadrid += seconds(1);
-        assertEquals(Set.of("ann"), madrid.expire());
+        assertEquals(Set.of("ann"), ExpiredKeys.of(madrid));
         assertEquals(Map.of(), madrid.value());
         assertEquals(Optional.empty(), madrid.get("ann"));
         assertEquals(Map.of("ann", "here"), dublin.value());
@@ -68,9 +68,9 @@ class ExpiringMapTest {
         inMadrid += seconds(9);
         madrid.join(dublin.renew("ann"));
         inMadrid += seconds(9);
-        assertEquals(Set.of(), madrid.expire());
+        assertEquals(Set.of(), ExpiredKeys.of(madrid));
         inMadrid += seconds(1);
-        assertEquals(Set.of("ann"), madrid.expire());
+        assertEquals(Set.of("ann"), ExpiredKeys.of(madrid));
     }
 
     @Test
@@ -95,7 +95,9 @@ class ExpiringMapTest {
     }
 
     @Test
-    void endedLease_isGoneWithoutACall_andExpireStillNamesIt() {
+    void endedLease_isGoneWithoutACall_andTheObserverHearsItOnce() {
+        List<String> gone = new ArrayList<>();
+        dublin.observe(change -> gone.addAll(change.removed().keySet()));
         dublin.put("ann", "here", LEASE);
         inDublin += seconds(60);
         assertEquals(0, dublin.size());
@@ -103,7 +105,8 @@ class ExpiringMapTest {
 
         dublin.put("bob", "here", LEASE);
         assertEquals(Set.of("bob"), dublin.state().store().keys());
-        assertEquals(Set.of("ann"), dublin.expire());
+        dublin.expire();
+        assertEquals(List.of("ann"), gone);
     }
 
     @Test
@@ -216,7 +219,7 @@ class ExpiringMapTest {
         dublin.observe(heard::add);
         dublin.removeAll();
         assertEquals(Set.of("bob"), heard.get(0).removed().keySet());
-        assertEquals(Set.of(), dublin.expire());
+        assertEquals(Set.of(), ExpiredKeys.of(dublin));
         dublin.checkInvariants();
     }
 
@@ -233,9 +236,9 @@ class ExpiringMapTest {
         assertEquals(Map.of(), dublin.value());
         dublin.put("ann", "here", Duration.ofNanos(1));
         inDublin += 999_999;
-        assertEquals(Set.of(), dublin.expire(), "a part of a millisecond is a whole one");
+        assertEquals(Set.of(), ExpiredKeys.of(dublin), "a part of a millisecond is a whole one");
         inDublin += 1;
-        assertEquals(Set.of("ann"), dublin.expire());
+        assertEquals(Set.of("ann"), ExpiredKeys.of(dublin));
     }
 
     @Test
@@ -244,10 +247,10 @@ class ExpiringMapTest {
         for (int index = 0; index < 10_000; index++) {
             inDublin += seconds(9);
             dublin.renew("ann");
-            assertEquals(Set.of(), index % 100 == 0 ? dublin.expire() : Set.of());
+            assertEquals(Set.of(), index % 100 == 0 ? ExpiredKeys.of(dublin) : Set.of());
         }
         inDublin += seconds(10);
-        assertEquals(Set.of("ann"), dublin.expire());
+        assertEquals(Set.of("ann"), ExpiredKeys.of(dublin));
     }
 
     @Test
@@ -258,7 +261,7 @@ class ExpiringMapTest {
             dublin.renew("ann");
         }
         inDublin += seconds(10);
-        assertEquals(Set.of("ann", "bob"), dublin.expire());
+        assertEquals(Set.of("ann", "bob"), ExpiredKeys.of(dublin));
     }
 
     @Test
@@ -267,10 +270,10 @@ class ExpiringMapTest {
         ExpiringMap<String, String> restored = restored(dublin.state().context());
         restored.checkInvariants();
         inDublin += seconds(1_000);
-        assertEquals(Set.of(), restored.expire());
+        assertEquals(Set.of(), ExpiredKeys.of(restored));
         restored.checkInvariants();
         inDublin += seconds(10);
-        assertEquals(Set.of("ann"), restored.expire());
+        assertEquals(Set.of("ann"), ExpiredKeys.of(restored));
     }
 
     private ExpiringMap<String, String> restored(CausalContext seen) {

@@ -21,7 +21,7 @@ final class KeyRoleTest {
                 .toArray(Dot[]::new));
 
         for (KeyRole role : KeyRole.values()) {
-            assertEquals(role == KeyRole.WRITTEN, role.isIn(new KeyStore<>(copies, DotSet.empty())), role::name);
+            assertEquals(role == KeyRole.WRITTEN, role.isIn(new KeyedStore<>(copies, DotSet.empty())), role::name);
         }
     }
 }

@@ -27,20 +27,20 @@ class NestedMapTest {
 
     private static final CausalType<
                     ObservedRemoveMap<String, AddWinsSet<String>, DotMap<String, DotSet>, SetChange<String>>,
-                    DotMap<String, KeyStore<DotMap<String, DotSet>>>,
+                    DotMap<String, KeyedStore<DotMap<String, DotSet>>>,
                     MapChange<String, Optional<SetChange<String>>>>
             SETS = ObservedRemoveMap.of(AddWinsSet.<String>type());
 
     private final ObservedRemoveMap<
                     String,
                     ObservedRemoveMap<String, AddWinsSet<String>, DotMap<String, DotSet>, SetChange<String>>,
-                    DotMap<String, KeyStore<DotMap<String, DotSet>>>,
+                    DotMap<String, KeyedStore<DotMap<String, DotSet>>>,
                     MapChange<String, Optional<SetChange<String>>>>
             dublin = new ObservedRemoveMap<>(context(1), SETS);
     private final ObservedRemoveMap<
                     String,
                     ObservedRemoveMap<String, AddWinsSet<String>, DotMap<String, DotSet>, SetChange<String>>,
-                    DotMap<String, KeyStore<DotMap<String, DotSet>>>,
+                    DotMap<String, KeyedStore<DotMap<String, DotSet>>>,
                     MapChange<String, Optional<SetChange<String>>>>
             madrid = new ObservedRemoveMap<>(context(2), SETS);
 
@@ -90,7 +90,7 @@ class NestedMapTest {
     void whatWasHandedOut_neverChangesHoweverDeepTheEdit() {
         dublin.update("outer", inner -> inner.update("k", set -> set.add("milk")));
         exchange();
-        Causal<DotMap<String, KeyStore<DotMap<String, KeyStore<DotMap<String, DotSet>>>>>> state = dublin.state();
+        Causal<DotMap<String, KeyedStore<DotMap<String, KeyedStore<DotMap<String, DotSet>>>>>> state = dublin.state();
         String before = state.toString();
         Map<String, Object> value = dublin.value();
         Set<String> innermost = dublin.read("outer", inner -> inner.read("k", AddWinsSet::value))
@@ -107,7 +107,7 @@ class NestedMapTest {
 
     @Test
     void deltaThatWasHandedOut_neverChangesWithItsReceiver() {
-        Causal<DotMap<String, KeyStore<DotMap<String, KeyStore<DotMap<String, DotSet>>>>>> delta =
+        Causal<DotMap<String, KeyedStore<DotMap<String, KeyedStore<DotMap<String, DotSet>>>>>> delta =
                 dublin.update("outer", inner -> inner.update("k", set -> set.add("milk")));
         String before = delta.toString();
         madrid.join(delta);

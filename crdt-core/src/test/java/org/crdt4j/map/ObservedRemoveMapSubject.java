@@ -76,7 +76,7 @@ public record ObservedRemoveMapSubject<T extends CausalCrdt<S, C>, S extends Dot
 
     ObservedRemoveMapSubject<
                     ObservedRemoveMap<String, T, S, C>,
-                    DotMap<String, KeyStore<S>>,
+                    DotMap<String, KeyedStore<S>>,
                     MapChange<String, Optional<C>>,
                     Op<P>>
             asChild() {
@@ -94,7 +94,7 @@ public record ObservedRemoveMapSubject<T extends CausalCrdt<S, C>, S extends Dot
 
     public Subject<
                     ObservedRemoveMap<String, T, S, C>,
-                    Causal<DotMap<String, KeyStore<S>>>,
+                    Causal<DotMap<String, KeyedStore<S>>>,
                     MapChange<String, Optional<C>>,
                     Op<P>>
             subject() {
@@ -123,7 +123,7 @@ public record ObservedRemoveMapSubject<T extends CausalCrdt<S, C>, S extends Dot
         };
     }
 
-    private Causal<DotMap<String, KeyStore<S>>> applyOp(ObservedRemoveMap<String, T, S, C> map, Op<P> op) {
+    private Causal<DotMap<String, KeyedStore<S>>> applyOp(ObservedRemoveMap<String, T, S, C> map, Op<P> op) {
         return switch (op.kind) {
             case UPDATE -> map.update(op.key, child -> op.inside.forEach(inside -> apply.accept(child, inside)));
             case REMOVE -> map.remove(op.key);

@@ -105,8 +105,8 @@ class ObservedRemoveMapTest {
 
     @Test
     void removalThatComesBeforeItsUpdate_stillRemoves() {
-        Causal<DotMap<String, KeyStore<CountStore>>> update = dublin.update("k", counter -> counter.increment(5));
-        Causal<DotMap<String, KeyStore<CountStore>>> removal = dublin.remove("k");
+        Causal<DotMap<String, KeyedStore<CountStore>>> update = dublin.update("k", counter -> counter.increment(5));
+        Causal<DotMap<String, KeyedStore<CountStore>>> removal = dublin.remove("k");
         madrid.join(removal);
         madrid.join(update);
         assertEquals(Map.of(), madrid.value());
@@ -132,7 +132,7 @@ class ObservedRemoveMapTest {
     @Test
     void removalByAThird_doesNotComeBackWithAnOldState() {
         dublin.update("k", counter -> counter.increment(5));
-        Causal<DotMap<String, KeyStore<CountStore>>> old = dublin.state();
+        Causal<DotMap<String, KeyedStore<CountStore>>> old = dublin.state();
         tokyo.join(old);
         tokyo.remove("k");
         madrid.join(tokyo.state());
@@ -292,7 +292,7 @@ class ObservedRemoveMapTest {
         dublin.update("k", counter -> {});
         dublin.update("l", counter -> {});
         madrid.join(dublin.state());
-        Causal<DotMap<String, KeyStore<CountStore>>> update = madrid.update("k", ResettableCounter::increment);
+        Causal<DotMap<String, KeyedStore<CountStore>>> update = madrid.update("k", ResettableCounter::increment);
         dublin.join(update);
         dublin.join(update);
         dublin.join(madrid.remove("k"));
@@ -313,7 +313,7 @@ class ObservedRemoveMapTest {
 
     @Test
     void severalUpdates_areOneDelta() {
-        Causal<DotMap<String, KeyStore<CountStore>>> all = dublin.inOneDelta(() -> {
+        Causal<DotMap<String, KeyedStore<CountStore>>> all = dublin.inOneDelta(() -> {
             dublin.update("k", counter -> counter.increment(5));
             dublin.update("l", counter -> counter.increment(2));
             dublin.remove("k");
@@ -326,10 +326,10 @@ class ObservedRemoveMapTest {
     @Test
     void deltaSince_isWhatThePeerLacks() {
         dublin.update("k", counter -> counter.increment(5));
-        Causal<DotMap<String, KeyStore<CountStore>>> known = dublin.state();
+        Causal<DotMap<String, KeyedStore<CountStore>>> known = dublin.state();
         dublin.update("l", counter -> counter.increment(2));
         VersionVector seen = known.context().vector();
-        Causal<DotMap<String, KeyStore<CountStore>>> missing = dublin.deltaSince(seen);
+        Causal<DotMap<String, KeyedStore<CountStore>>> missing = dublin.deltaSince(seen);
         assertEquals(Set.of("l"), missing.store().keys());
         assertEquals(dublin.state().context().minus(known.context()), missing.context());
         madrid.join(known);
@@ -356,7 +356,7 @@ class ObservedRemoveMapTest {
     @Test
     void whatWasHandedOut_neverChanges() {
         dublin.update("k", counter -> counter.increment(5));
-        Causal<DotMap<String, KeyStore<CountStore>>> state = dublin.state();
+        Causal<DotMap<String, KeyedStore<CountStore>>> state = dublin.state();
         Map<String, Object> value = dublin.value();
         dublin.update("k", ResettableCounter::increment);
         dublin.join(madrid.update("l", ResettableCounter::increment));

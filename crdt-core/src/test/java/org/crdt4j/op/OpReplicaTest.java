@@ -50,6 +50,24 @@ class OpReplicaTest {
     }
 
     @Test
+    void refusalOfAnUnregisteredValue_namesTheReplicaThatTakesIt() {
+        var type = OpAddWinsSet.<Unregistered>type();
+        var refusal = assertThrows(
+                IllegalArgumentException.class, () -> new OpReplica<>(type).update(it -> it.add(new Unregistered(1))));
+        assertTrue(refusal.getMessage().contains("OpReplica.withoutCodec"), refusal.getMessage());
+
+        var dublin = OpReplica.withoutCodec(type);
+        var madrid = OpReplica.withoutCodec(type);
+        madrid.receive(dublin.update(it -> it.add(new Unregistered(1))));
+        dublin.receive(madrid.update(it -> it.add(new Unregistered(2))));
+        assertEquals(
+                Set.of(new Unregistered(1), new Unregistered(2)),
+                dublin.object().value());
+        assertEquals(dublin.object().value(), madrid.object().value());
+        assertThrows(IllegalStateException.class, dublin::snapshot);
+    }
+
+    @Test
     void namedIdentity_doesNotGrowTheVersion() {
         byte[] stored = counter(1, 100).snapshot();
         for (int request = 0; request < 5; request++) {

@@ -25,6 +25,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedOperations;
 import org.crdt4j.replica.types.BuiltinTypes;
@@ -167,7 +168,7 @@ final class UnappliedOperationsTest {
         try (Replica replica = Replica.builder("eu").open()) {
             var sold = replica.operations("sold", OpPnCounter.type());
             assertRefused(() -> sold.accept(EVENT, PAST, twice));
-            assertRefused(() -> sold.acceptRange(EVENT.source(), 0, 1, Map.of(0L, twice)));
+            assertRefused(() -> HandleInternals.acceptRange(sold, EVENT.source(), 0, 1, Map.of(0L, twice)));
             assertTrue(sold.accept(EVENT, PAST, OpPnCounter::increment));
             assertFalse(sold.accept(EVENT, PAST, OpPnCounter::increment));
         }

@@ -31,13 +31,14 @@ final class AbsenceBesideAReleaseTest {
         AnyReplica old = ReleasedVersion.last().start(AnyReplica.class, ReplicaProgram.class);
         old.open(1);
         old.increment("sold", 1);
-        Replica keeper = Replica.builder("keeper").id(ReplicaId.of(2)).open();
-        Replica pod = Replica.builder("pod").id(ReplicaId.of(3)).open();
+        Replica keeper =
+                AnyRelease.withId(Replica.builder("keeper"), ReplicaId.of(2)).open();
+        Replica pod = AnyRelease.withId(Replica.builder("pod"), ReplicaId.of(3)).open();
         List<byte[]> pushes = new ArrayList<>();
         pod.onPush(pushes::add);
         pod.counter("sold").increment(10);
         keeper.receive(pushes.remove(0));
-        keeper.succession().retireAbsent(pod.id());
+        keeper.parts().succession().retireAbsent(pod.id());
         talk(keeper, old);
         assertEquals("11", old.counter("sold"));
         assertFalse(old.version().contains("3="), old::version);

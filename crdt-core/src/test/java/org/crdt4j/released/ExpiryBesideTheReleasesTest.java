@@ -20,8 +20,7 @@ final class ExpiryBesideTheReleasesTest {
     private long nanos;
 
     private Replica today(long id, AnyReplica old) {
-        Replica replica = EveryType.replica("today")
-                .id(ReplicaId.of(id))
+        Replica replica = AnyRelease.withId(EveryType.replica("today"), ReplicaId.of(id))
                 .ticker(() -> nanos)
                 .timeToLive("cart/", Duration.ofDays(1))
                 .open();

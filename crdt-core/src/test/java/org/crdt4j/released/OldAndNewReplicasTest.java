@@ -97,7 +97,7 @@ final class OldAndNewReplicasTest {
         Replica auditor = EveryType.replica("auditor").open();
         old.everything().forEach(auditor::receive);
         assertEquals(List.of(), today.receive(Conversation.steady(auditor::digest)), "the versions are equal");
-        byte[] audit = auditor.audit().orElseThrow();
+        byte[] audit = auditor.parts().audit().orElseThrow();
         assertEquals(List.of(), old.receive(audit));
         assertEquals(List.of(), today.receive(audit));
     }
@@ -109,7 +109,7 @@ final class OldAndNewReplicasTest {
                 .update("hall", place -> place.write(new EveryType.Place("Bern", 40, true)));
         writer.deltasSince(VersionVector.empty()).forEach(old::receive);
         assertEquals(writer.version().toText(), old.version());
-        assertEquals(List.of(), old.receive(writer.audit().orElseThrow()));
+        assertEquals(List.of(), old.receive(writer.parts().audit().orElseThrow()));
     }
 
     private void assertSame() {

@@ -96,14 +96,12 @@ final class RescueBesideTheReleasesTest {
 
     private static List<byte[]> storageThatHasDroppedAnObject() {
         InMemoryStorage storage = new InMemoryStorage();
-        try (Replica shop = Replica.builder("shop 1")
-                        .id(ReplicaId.of(1))
+        try (Replica shop = AnyRelease.withId(Replica.builder("shop 1"), ReplicaId.of(1))
                         .storage(storage)
                         .retention(Duration.ZERO)
                         .time(() -> Instant.ofEpochMilli(START))
                         .open();
-                Replica guest = Replica.builder("guest")
-                        .id(ReplicaId.of(4))
+                Replica guest = AnyRelease.withId(Replica.builder("guest"), ReplicaId.of(4))
                         .time(() -> Instant.ofEpochMilli(START))
                         .open()) {
             guest.set("cart/guest").add("rum");

@@ -26,7 +26,7 @@ final class RestoreBesideAReleaseTest {
     }
 
     private static Replica open(InMemoryStorage storage) {
-        return Replica.builder("eu").id(EU).storage(storage).open();
+        return AnyRelease.withId(Replica.builder("eu"), EU).storage(storage).open();
     }
 
     private static void synchronise(Replica today, AnyReplica old) {

@@ -22,8 +22,7 @@ public final class ShopProgram implements AnyShop {
         now = millis;
         stored.stream().limit(1).forEach(storage::replaceBy);
         stored.stream().skip(1).forEach(storage::append);
-        replica = Replica.builder("shop " + number)
-                .id(ReplicaId.of(number))
+        replica = AnyRelease.withId(Replica.builder("shop " + number), ReplicaId.of(number))
                 .storage(storage)
                 .time(() -> Instant.ofEpochMilli(now))
                 .ticker(() -> now * 1_000_000)

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class TypeConflictBesideAReleaseTest {
 
-    private final Replica today = EveryType.replica("today")
-            .id(new ReplicaId(9, 0))
+    private final Replica today = AnyRelease.withId(EveryType.replica("today"), new ReplicaId(9, 0))
             .retention(Duration.ZERO)
             .open();
 

@@ -43,14 +43,14 @@ class AbsentMembersTest {
     @Test
     void absentMember_leavesTheVersions_andIsRetiredOnlyOnce() {
         restock(eu, us, pod);
-        eu.succession().retireAbsent(pod.id());
+        eu.parts().succession().retireAbsent(pod.id());
         Talk.among(eu, us);
         VersionVector version = us.version();
         assertEquals(List.of(eu.id(), us.id()), version.origins());
         assertTrue(us.state().received().isGone(pod.id()));
-        us.succession().retireAbsent(pod.id());
-        us.succession().retireAbsent(us.id());
-        us.succession().retireAbsent(ReplicaId.of(77));
+        us.parts().succession().retireAbsent(pod.id());
+        us.parts().succession().retireAbsent(us.id());
+        us.parts().succession().retireAbsent(ReplicaId.of(77));
         assertEquals(version, us.version());
         Invariants.check(us);
     }
@@ -60,7 +60,7 @@ class AbsentMembersTest {
         InMemoryStorage storage = new InMemoryStorage();
         try (Replica before = Replica.builder("kept").storage(storage).open()) {
             restock(before, pod);
-            before.succession().retireAbsent(pod.id());
+            before.parts().succession().retireAbsent(pod.id());
             before.checkpoint();
         }
         Replica kept = Replica.builder("kept").storage(storage).open();
@@ -100,8 +100,8 @@ class AbsentMembersTest {
         assertEquals(
                 Set.of(all[1].id(), all[2].id()), all[0].compaction().waitsFor().keySet());
 
-        all[0].succession().retireAbsent(all[1].id());
-        all[0].succession().retireAbsent(all[2].id());
+        all[0].parts().succession().retireAbsent(all[1].id());
+        all[0].parts().succession().retireAbsent(all[2].id());
         millis.addAndGet(60_000);
         all[0].compact();
         assertEquals(Set.of(), all[0].compaction().waitsFor().keySet());
@@ -110,7 +110,7 @@ class AbsentMembersTest {
     @Test
     void operator_canStillRetireItForGood() {
         restock(eu, pod);
-        eu.succession().retireAbsent(pod.id());
+        eu.parts().succession().retireAbsent(pod.id());
         eu.retire(pod.id());
         byte[] push = Talk.push(pod, back -> back.set("tags").add("late"));
         assertThrows(StaleReplicaException.class, () -> eu.receive(push));
@@ -119,10 +119,10 @@ class AbsentMembersTest {
     /* returns a process that uses the identity of the pod */
     private Replica successor() {
         restock(eu, pod);
-        pod.succession().handOver(eu.id());
+        pod.parts().succession().handOver(eu.id());
         Talk.exchange(eu, pod);
         Replica next = replica(4);
-        eu.succession().passOn(next.id());
+        eu.parts().succession().passOn(next.id());
         Talk.among(eu, next);
         assertEquals(ReplicaId.of(3), next.id());
         return next;
@@ -131,9 +131,9 @@ class AbsentMembersTest {
     @Test
     void identityThatWasHandedOver_endsWithItsLastUser() {
         successor();
-        eu.succession().retireAbsent(ReplicaId.of(3));
+        eu.parts().succession().retireAbsent(ReplicaId.of(3));
         assertTrue(eu.version().get(ReplicaId.of(3)) > 0);
-        eu.succession().retireAbsent(ReplicaId.of(4));
+        eu.parts().succession().retireAbsent(ReplicaId.of(4));
         assertEquals(List.of(eu.id()), eu.version().origins());
         assertEquals(Set.of("HOLDER " + ReplicaId.of(3) + " " + ReplicaId.of(4) + " 0"), turns(eu));
     }
@@ -141,25 +141,25 @@ class AbsentMembersTest {
     @Test
     void successorThatWasCutOff_isRetiredAgainWhenItIsKilled() {
         Replica next = successor();
-        eu.succession().retireAbsent(ReplicaId.of(4));
+        eu.parts().succession().retireAbsent(ReplicaId.of(4));
         next.boundedCounter("stock").decrement(10);
         Talk.among(eu, next);
         assertEquals(10, eu.boundedCounter("stock").value());
         assertTrue(eu.version().get(ReplicaId.of(3)) > 0);
-        eu.succession().retireAbsent(ReplicaId.of(4));
+        eu.parts().succession().retireAbsent(ReplicaId.of(4));
         assertEquals(List.of(eu.id()), eu.version().origins());
     }
 
     @Test
     void heirThatWasCutOff_stillPassesOnAnIdentityWithRights() {
         restock(eu, us, pod);
-        pod.succession().handOver(us.id());
+        pod.parts().succession().handOver(us.id());
         Talk.among(eu, us, pod);
-        eu.succession().retireAbsent(us.id());
+        eu.parts().succession().retireAbsent(us.id());
         assertEquals(List.of(eu.id()), eu.version().origins());
         Talk.among(eu, us);
         Replica next = replica(4);
-        assertTrue(us.succession().passOn(next.id()));
+        assertTrue(us.parts().succession().passOn(next.id()));
         Talk.among(eu, us, next);
         next.boundedCounter("stock").decrement(10);
         Talk.among(eu, us, next);

@@ -156,7 +156,7 @@ final class AfterAWrongClockTest {
     void startWithAFastClock_deletesOnlyWhatPeersConfirmToBeOld() {
         board.counter("cart/ann").increment();
         restartBoard(YEAR);
-        board.witnessClockBy(wall -> now.toEpochMilli());
+        board.parts().witnessClockBy(wall -> now.toEpochMilli());
         board.expire();
         assertEquals(1, board.counter("cart/ann").value());
 

@@ -196,8 +196,8 @@ class AuditLockTest {
 
     private void checkBothEnds(String what, boolean readsProbes) {
         Talk.among(eu, us);
-        byte[] audit =
-                checked(eu, "the sender of " + what, readsProbes, eu::audit).orElseThrow();
+        byte[] audit = checked(eu, "the sender of " + what, readsProbes, eu.parts()::audit)
+                .orElseThrow();
         assertFalse(checked(us, "the receiver of " + what, readsProbes, () -> us.receive(audit))
                 .replies()
                 .hasNext());
@@ -205,7 +205,7 @@ class AuditLockTest {
 
     private void loadClasses() {
         Talk.among(eu, us);
-        Talk.deliver(eu, us, eu.audit().orElseThrow());
+        Talk.deliver(eu, us, eu.parts().audit().orElseThrow());
     }
 
     @Test
@@ -280,7 +280,7 @@ class AuditLockTest {
         Talk.among(eu, us);
         byte[] push = Talk.push(eu, same -> same.counter("visits").increment());
         modified.add(2);
-        byte[] audit = eu.audit().orElseThrow();
+        byte[] audit = eu.parts().audit().orElseThrow();
         List<Boolean> isHeld = new ArrayList<>();
         onRead = () -> isHeld.add(us.parts().lock().isHeld());
 
@@ -299,7 +299,7 @@ class AuditLockTest {
         IntStream.range(0, 200).forEach(key -> putUncopied(key, key == 0 ? modified : key));
         loadClasses();
         modified.add(1);
-        assertEquals(1, Talk.replies(us, eu.audit().orElseThrow()).size());
+        assertEquals(1, Talk.replies(us, eu.parts().audit().orElseThrow()).size());
     }
 
     @ParameterizedTest
@@ -312,7 +312,7 @@ class AuditLockTest {
             onRead = () -> {};
             kind.grow(this, 200, 400);
         };
-        byte[] audit = eu.audit().orElseThrow();
+        byte[] audit = eu.parts().audit().orElseThrow();
         List<byte[]> writes = eu.deltasSince(us.version());
         onRead = () -> {
             onRead = () -> {};
@@ -339,8 +339,8 @@ class AuditLockTest {
     }
 
     private List<String> ends(int audits) {
-        return Stream.generate(
-                        () -> (Message.RangeDigest) Talk.decode(eu.audit().orElseThrow()))
+        return Stream.generate(() ->
+                        (Message.RangeDigest) Talk.decode(eu.parts().audit().orElseThrow()))
                 .limit(audits)
                 .map(digest -> digest.range().high())
                 .toList();

@@ -232,12 +232,12 @@ final class AutomaticCompactionTest {
     void processesThatAreKilledBeforeTheyReport_doNotStopCompaction() {
         for (int day = 0; day < 12; day++) {
             Replica pod = cluster.builder("pod").open();
-            eu.receive(pod.capabilities());
+            eu.receive(pod.parts().capabilities());
             if (day == 1) {
                 removeBelowAWatermark();
             }
             cluster.run(Duration.ofHours(1), 1, eu, us);
-            eu.succession().retireAbsent(pod.id());
+            eu.parts().succession().retireAbsent(pod.id());
             cluster.days(1, eu, us);
         }
         assertCompacted("map", eu, us);
@@ -247,7 +247,7 @@ final class AutomaticCompactionTest {
     void identityThatWasHandedOver_isNotWaitedFor() {
         ship.counter("visits").increment();
         cluster.settle(eu, us, ship);
-        ship.succession().handOver(eu.id());
+        ship.parts().succession().handOver(eu.id());
         Talk.exchange(ship, eu);
         removeBelowAWatermark();
         cluster.settle(eu, us);
@@ -259,9 +259,9 @@ final class AutomaticCompactionTest {
         eu.counter("visits").increment();
         ship.counter("visits").increment();
         cluster.settle(eu, us, ship);
-        ship.succession().handOver(eu.id());
+        ship.parts().succession().handOver(eu.id());
         Talk.exchange(ship, eu);
-        assertTrue(eu.succession().passOn(newcomer.id()));
+        assertTrue(eu.parts().succession().passOn(newcomer.id()));
     }
 
     private void assertCompactsWith(Replica newcomer) {
@@ -293,7 +293,7 @@ final class AutomaticCompactionTest {
         early.counter("visits").increment();
         passOnTheIdentityOfTheShip(early);
         for (Replica peer : List.of(eu, us)) {
-            peer.succession().leave(early.id());
+            peer.parts().succession().leave(early.id());
             peer.deltasSince(early.version()).forEach(early::receive);
         }
         churn(early, "map");
@@ -301,7 +301,7 @@ final class AutomaticCompactionTest {
 
         for (int tick = 0; tick < 12; tick++) {
             cluster.advance(Duration.ofMinutes(10));
-            early.tick();
+            early.parts().tick();
         }
 
         assertCompacted("map", early);
@@ -313,7 +313,7 @@ final class AutomaticCompactionTest {
         passOnTheIdentityOfTheShip(heir);
         Replica job = cluster.open("job");
         job.counter("visits").increment();
-        job.succession().handOver(heir.id());
+        job.parts().succession().handOver(heir.id());
         Talk.exchange(job, heir);
 
         assertCompactsWith(heir);
@@ -325,7 +325,7 @@ final class AutomaticCompactionTest {
         Replica heir = cluster.open("heir");
         heir.counter("visits").increment();
         passOnTheIdentityOfTheShip(job);
-        job.succession().leave(heir.id());
+        job.parts().succession().leave(heir.id());
         Talk.exchange(job, heir);
 
         assertCompactsWith(heir);
@@ -441,11 +441,11 @@ final class AutomaticCompactionTest {
         cluster.settle(eu, us, ship);
         ship.counter("owed").increment();
         eu.counter("owed").reset();
-        eu.succession().retireAbsent(ship.id());
+        eu.parts().succession().retireAbsent(ship.id());
         cluster.days(30, eu, us);
 
         /* it reports once, and is cut off again before it has the reset */
-        eu.receive(ship.capabilities());
+        eu.receive(ship.parts().capabilities());
         ship.compaction().report().ifPresent(eu::receive);
         cluster.days(30, eu, us);
         cluster.settle(eu, us, ship);

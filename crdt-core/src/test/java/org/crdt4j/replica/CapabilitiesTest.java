@@ -145,8 +145,8 @@ final class CapabilitiesTest {
     @Test
     void announcementInsideAnAnnouncement_isCorrupt() {
         Replica eu = open(1, WITH_ITEM);
-        byte[] nested = Talk.encode(
-                new Message.Capabilities(ReplicaId.of(2), 0, Profile.of(WITH_ITEM), false, eu.capabilities()));
+        byte[] nested = Talk.encode(new Message.Capabilities(
+                ReplicaId.of(2), 0, Profile.of(WITH_ITEM), false, eu.parts().capabilities()));
         assertThrows(CorruptDataException.class, () -> eu.receive(nested));
     }
 }

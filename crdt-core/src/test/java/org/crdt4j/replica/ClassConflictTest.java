@@ -179,8 +179,9 @@ final class ClassConflictTest {
 
     @Test
     void refusal_namesTheClassAndBothOrders() {
-        Reaction reaction =
-                replica(1, RELEASED).open().receive(replica(2, SWAPPED).open().capabilities());
+        Reaction reaction = replica(1, RELEASED)
+                .open()
+                .receive(replica(2, SWAPPED).open().parts().capabilities());
         assertEquals(Reaction.Outcome.REFUSED, reaction.outcome());
         Refusal refusal = reaction.refusals().get(0);
         assertEquals("Flight", refusal.object());
@@ -195,7 +196,7 @@ final class ClassConflictTest {
             Replica writer = replica(1, RELEASED).open();
             Replica reader = replica(2, SWAPPED).open();
             writer.register("flight").assign(FLIGHT);
-            writer.capabilities(); // lost, and digests have no tag after it
+            writer.parts().capabilities(); // lost, and digests have no tag after it
             for (int attempt = 0; attempt < 10 * kept; attempt++) {
                 reader.receive(writer.digest()); // it then requests rows instead of events
             }

@@ -99,7 +99,7 @@ final class ClocksBesideAReleaseTest {
         today.put("tea", 2);
 
         assertAgreed(Map.of("tea", 2, "milk", 2), old);
-        assertEquals(Map.of(), today.replica.writersAhead());
+        assertEquals(Map.of(), today.replica.parts().writersAhead());
     }
 
     @Test

@@ -76,6 +76,6 @@ final class CompactionScaleTest {
                 bytes += report.length + latest.length;
             });
         }
-        replicas.get(0).tick();
+        replicas.get(0).parts().tick();
     }
 }

@@ -140,7 +140,7 @@ final class DescribedDeltasTest {
         Replica sender = open(1, RIGHT);
         Replica wrong = open(2, WRONG);
         sender.register("label").assign(new Label("tea"));
-        wrong.receive(sender.capabilities());
+        wrong.receive(sender.parts().capabilities());
         sender.deltasSince(wrong.version()).forEach(wrong::receive);
 
         byte[] push = Talk.push(sender, it -> it.register("price").assign(PRICE));

@@ -164,7 +164,7 @@ final class DigestsOfLargeMapsTest {
             case 4 -> nodes.forEach(each -> write.accept(each, key));
             case 5 -> {
                 millis += 1_000;
-                nodes.forEach(Replica::tick);
+                nodes.forEach(each -> each.parts().tick());
                 node.compact(nodes.stream().map(Replica::version).toList());
             }
             case 6, 7 -> write.accept(node, key);

@@ -38,7 +38,7 @@ class DocumentHandleTest {
         assertEquals(new Profile("Ann", 1, Set.of("tea")), read);
 
         inUs.write(read, new Profile("Ann", 3, Set.of())); // at the same time ...
-        inEu.update(Profile.class, it -> new Profile("Anna", it.visits() + 1, Set.of("tea", "oil")));
+        inEu.updateOrCreate(Profile.class, it -> new Profile("Anna", it.visits() + 1, Set.of("tea", "oil")));
         inEu.update(it -> it.at("address", "city").assign("Cork")); // ... and neither knows of the other
         Talk.exchange(eu, us);
         for (ReplicatedDocument ann : List.of(inEu, inUs)) {
@@ -71,8 +71,8 @@ class DocumentHandleTest {
         VersionVector before = eu.version();
         assertThrows(IllegalArgumentException.class, () -> ann.write(unknown));
         assertThrows(IllegalArgumentException.class, () -> ann.write(known, unknown));
-        assertThrows(IllegalArgumentException.class, () -> ann.update(Profile.class, it -> unknown));
-        assertThrows(IllegalArgumentException.class, () -> ann.update(Policy.of(Profile.class), it -> unknown));
+        assertThrows(IllegalArgumentException.class, () -> ann.updateOrCreate(Profile.class, it -> unknown));
+        assertThrows(IllegalArgumentException.class, () -> ann.updateOrCreate(Policy.of(Profile.class), it -> unknown));
         assertThrows(IllegalArgumentException.class, () -> ann.write(new Profile(null, 2, Set.of())));
         assertThrows(IllegalArgumentException.class, () -> ann.update(it -> it.at("")));
         assertEquals(before, eu.version());
@@ -96,7 +96,7 @@ class DocumentHandleTest {
         Shelf after = new Shelf("new", List.of("a", new Unregistered(1)));
         shelf.write(before);
 
-        assertThrows(IllegalArgumentException.class, () -> shelf.update(Shelf.class, it -> after));
+        assertThrows(IllegalArgumentException.class, () -> shelf.updateOrCreate(Shelf.class, it -> after));
         assertThrows(IllegalArgumentException.class, () -> shelf.write(before, after));
 
         assertEquals(before, shelf.read(Shelf.class));

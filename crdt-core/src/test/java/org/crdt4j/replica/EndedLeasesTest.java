@@ -164,7 +164,7 @@ final class EndedLeasesTest {
     private void maintain(Replica replica, int key, Random random) {
         switch (random.nextInt(6)) {
             case 0 -> replica.expire();
-            case 1 -> replica.tick();
+            case 1 -> replica.parts().tick();
             default -> {
                 for (int read = 0; depth == 0 && read < 300; read++) { // the map then answers without a lock
                     replica.expiringMap(NAME).get(key);
@@ -309,7 +309,7 @@ final class EndedLeasesTest {
         try (Replica replica = open(1)) {
             update(replica, map -> map.put(0, 1, Duration.ofSeconds(1)));
             put(0, 1, 1_000);
-            replica.readTogether(() -> {
+            replica.parts().readTogether(() -> {
                 checkReads(replica, 0);
                 millis += 5_000;
                 checkReads(replica, 0);

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.map.ExpiredKeys;
 import org.junit.jupiter.api.Test;
 
 /** The handle of a map whose entries expire. */
@@ -48,12 +49,12 @@ class ExpiringMapHandleTest {
         Talk.exchange(eu, laptop);
         suspended[0] = Duration.ofHours(8).toMillis();
         ReplicatedExpiringMap<String, String> onLaptop = laptop.expiringMap("present");
-        assertEquals(Set.of(), onLaptop.expire());
+        assertEquals(Set.of(), ExpiredKeys.of(onLaptop));
         nanos += LEASE.toNanos() / 2;
         eu.expiringMap("present").renew("ann");
         Talk.exchange(eu, laptop);
         nanos += LEASE.toNanos() / 2;
-        assertEquals(Set.of("bob"), onLaptop.expire());
+        assertEquals(Set.of("bob"), ExpiredKeys.of(onLaptop));
         assertEquals(Set.of("ann"), onLaptop.snapshot().keySet());
     }
 
@@ -73,10 +74,10 @@ class ExpiringMapHandleTest {
         nanos += LEASE.toNanos() - 1;
         assertTrue(inEu.renew("ann")); // but the two are cut off from each other
         nanos += 1;
-        assertEquals(Set.of("ann"), inUs.expire());
+        assertEquals(Set.of("ann"), ExpiredKeys.of(inUs));
         assertEquals(Map.of(), view);
         assertFalse(inUs.renew("ann"), "it has to be put again");
-        assertEquals(Set.of(), inEu.expire());
+        assertEquals(Set.of(), ExpiredKeys.of(inEu));
         assertEquals(Optional.of("editing"), inEu.get("ann"));
         assertEquals(List.of(Set.of(), Set.of(), Set.of("ann")), heard);
 

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +42,7 @@ final class ExpiryTest {
 
     private void pass(Duration time, Replica... replicas) {
         nanos += time.toNanos();
-        List.of(replicas).forEach(Replica::tick);
+        List.of(replicas).forEach(each -> each.parts().tick());
     }
 
     private static ReplicatedExpiringMap<String, String> online(Replica replica) {
@@ -104,7 +106,11 @@ final class ExpiryTest {
     }
 
     @Test
-    void programThatCallsExpire_stillGetsTheKeys() {
+    void listeners_hearAnExpiryOnce_alsoIfTheAuthorRemovesTheEntryFirst() {
+        List<String> goneInEu = new ArrayList<>();
+        List<String> goneInUs = new ArrayList<>();
+        online(eu).onChange(event -> goneInEu.addAll(event.change().removed().keySet()));
+        online(us).onChange(event -> goneInUs.addAll(event.change().removed().keySet()));
         online(eu).put("ann", "here", LEASE);
         online(eu).put("bob", "here", LEASE);
         pass(Duration.ofSeconds(1));
@@ -112,9 +118,25 @@ final class ExpiryTest {
         pass(LEASE.minusSeconds(1), eu, us);
         online(eu).put("bob", "back", LEASE);
         Talk.exchange(eu, us);
-        assertEquals(Set.of("ann"), online(eu).expire());
-        assertEquals(Set.of("ann"), online(us).expire(), "removed by the author before it expired here");
-        assertEquals(Set.of(), online(us).expire());
+        online(eu).expire();
+        online(us).expire();
+        online(us).expire();
+        assertEquals(1, Collections.frequency(goneInEu, "ann"));
+        assertEquals(1, Collections.frequency(goneInUs, "ann"), "removed by the author before it expired here");
+        assertEquals(Set.of("bob"), online(us).snapshot().keySet());
+    }
+
+    @Test
+    void listener_hearsAllKeysThatExpireAtOnce() {
+        Set<String> gone = new HashSet<>();
+        online(eu).onChange(event -> gone.addAll(event.change().removed().keySet()));
+        for (int seat = 0; seat < 1_000; seat++) {
+            online(eu).put("seat-" + seat, "held", LEASE);
+        }
+        pass(LEASE);
+        eu.counter("other").increment();
+        online(eu).expire();
+        assertEquals(1_000, gone.size());
     }
 
     @Test
@@ -161,7 +183,7 @@ final class ExpiryTest {
         }
         downMillis = 40_000;
         try (Replica again = builder(3).storage(storage).open()) {
-            again.tick();
+            again.parts().tick();
             assertEquals(Set.of("long", "peer"), online(again).snapshot().keySet(), "a peer's clock may be behind");
             assertEquals(Map.of("lobby", Map.of()), rooms(again).snapshot());
             pass(Duration.ofSeconds(20), again);
@@ -195,7 +217,7 @@ final class ExpiryTest {
         List<Object> heard = new ArrayList<>();
         houses.onChange(heard::add);
         nanos += LEASE.toNanos();
-        Talk.pushes(eu, Replica::tick).forEach(us::receive);
+        Talk.pushes(eu, each -> each.parts().tick()).forEach(us::receive);
         assertEquals(Map.of("villa", Map.of("hall", Map.of("bob", "here"))), houses.snapshot());
         assertEquals(houses.snapshot(), us.mapOf("houses", type).snapshot());
         assertEquals(1, heard.size());
@@ -221,7 +243,8 @@ final class ExpiryTest {
         nanos += LEASE.toNanos();
         for (int tick = 0; tick <= 20; tick++, nanos += 100_000_000) {
             List<byte[]> pushes = new ArrayList<>();
-            all.forEach(replica -> pushes.addAll(Talk.pushes(replica, Replica::tick)));
+            all.forEach(replica ->
+                    pushes.addAll(Talk.pushes(replica, each -> each.parts().tick())));
             all.forEach(replica -> pushes.forEach(replica::receive));
         }
         long removals =

@@ -206,7 +206,7 @@ final class GettersOfBeansTest {
             document.write(new Card(new Task()));
             assertEquals("false false false", atPeer().toString());
 
-            document.update(Card.class, card -> new Card(edit.apply((Task) card.value)));
+            document.updateOrCreate(Card.class, card -> new Card(edit.apply((Task) card.value)));
             assertEquals(edited.toString(), atPeer().toString());
         }
         assertEquals(2, Task.finished, "only this test calls done()");
@@ -217,7 +217,7 @@ final class GettersOfBeansTest {
         document.write(new Card(new Category()));
         var before = here.version();
 
-        document.update(Card.class, card -> new Card(((Category) card.value).getRoot()));
+        document.updateOrCreate(Card.class, card -> new Card(((Category) card.value).getRoot()));
 
         assertEquals(before, here.version());
     }
@@ -225,7 +225,7 @@ final class GettersOfBeansTest {
     @Test
     void write_leavesTheTransientFieldsOfABeanAlone() {
         document.write(new Card(new Folder()));
-        document.update(Card.class, card -> {
+        document.updateOrCreate(Card.class, card -> {
             ((Folder) card.value).note.text = "new";
             return card;
         });
@@ -257,7 +257,7 @@ final class GettersOfBeansTest {
     private void assertLinesAreWritten(Object prices) {
         for (int count = 1; count <= 3; count++) {
             List<Line> lines = List.of(Line.of(0, prices), Line.of(count, prices));
-            document.update(Order.class, old -> new Order(lines.get(1), lines, lines));
+            document.updateOrCreate(Order.class, old -> new Order(lines.get(1), lines, lines));
             Talk.among(here, peer);
 
             Order stored = peer.document("it").read(Order.class);

@@ -123,7 +123,7 @@ final class HeapShortageTest {
         assertEquals(List.of(), told);
 
         isShort.set(false);
-        replica.tick();
+        replica.parts().tick();
         assertEquals(List.of("tea"), told);
     }
 

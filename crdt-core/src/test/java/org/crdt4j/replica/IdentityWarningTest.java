@@ -50,7 +50,7 @@ final class IdentityWarningTest {
     @Test
     void identitiesOfEndedProcesses_areReportedOnceWithTheThreeCauses_retiredOrNot() {
         Replica keeper = Replica.builder("keeper").open();
-        receiveFromNewProcesses(keeper, 20).forEach(keeper.succession()::retireAbsent);
+        receiveFromNewProcesses(keeper, 20).forEach(keeper.parts().succession()::retireAbsent);
         receiveFromNewProcesses(keeper, 278);
         assertEquals(List.of(), warnings);
         receiveFromNewProcesses(keeper, 1);
@@ -67,8 +67,8 @@ final class IdentityWarningTest {
     void membersOfALargeCluster_countOnlyWhenTheyHaveEnded() {
         Replica keeper = Replica.builder("keeper").open();
         Map<ReplicaId, Boolean> members = new HashMap<>();
-        keeper.succession().membersFrom(() -> members);
-        Subscription joining = keeper.succession().hasDataWhen(() -> false);
+        keeper.parts().succession().membersFrom(() -> members);
+        Subscription joining = keeper.parts().succession().hasDataWhen(() -> false);
         receiveFromNewProcesses(keeper, 310).forEach(member -> members.put(member, true));
         joining.close();
         keeper.digest();

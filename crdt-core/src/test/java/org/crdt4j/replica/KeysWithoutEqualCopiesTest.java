@@ -87,10 +87,11 @@ class KeysWithoutEqualCopiesTest {
         storeFolder(here, "bill", "map", "visa");
         Talk.among(here, peer);
 
-        peer.document("folder").update(Folder.class, it -> new Folder("old", it.scans));
+        peer.document("folder").updateOrCreate(Folder.class, it -> new Folder("old", it.scans));
         peer.document("folder")
                 .write(new Folder("older", peer.document("folder").read(Folder.class).scans));
-        peer.document("folder").update(Folder.class, it -> new Folder(it.title, Set.of(named("bill", it.scans))));
+        peer.document("folder")
+                .updateOrCreate(Folder.class, it -> new Folder(it.title, Set.of(named("bill", it.scans))));
         Talk.among(here, peer);
 
         assertEquals(List.of("bill"), inFolder(peer));
@@ -176,7 +177,7 @@ class KeysWithoutEqualCopiesTest {
         Talk.among(twin("map"), here);
         Talk.among(twin("visa"), peer);
         for (int round = 0; round < 3; round++) {
-            Talk.deliver(here, peer, here.audit().orElseThrow());
+            Talk.deliver(here, peer, here.parts().audit().orElseThrow());
             Talk.among(here, peer);
         }
 

@@ -123,7 +123,7 @@ final class LeaseAgesTest {
     private void tick(Replica replica, int times) {
         for (int tick = 0; tick < times; tick++) {
             nanos += 100_000_000;
-            replica.tick();
+            replica.parts().tick();
         }
     }
 

@@ -20,7 +20,7 @@ final class LoggedReplicaTest {
 
     private Replica logged(String name) {
         Replica replica = Replica.builder(name).open();
-        replica.onLocalEvent(log::add);
+        replica.parts().onLocalEvent(log::add);
         return replica;
     }
 
@@ -100,9 +100,9 @@ final class LoggedReplicaTest {
 
         Replica after = Replica.builder("a again").open();
         log.forEach(event -> after.receive(event.message()));
-        assertTrue(after.succession().resume(identity, 7));
+        assertTrue(after.parts().succession().resume(identity, 7));
         assertEquals(identity, after.id());
-        after.onLocalEvent(log::add);
+        after.parts().onLocalEvent(log::add);
         after.counter("sold").increment(1);
         after.<String>set("tags").remove("x");
 
@@ -123,8 +123,8 @@ final class LoggedReplicaTest {
         before.counter("sold").increment(5);
         Replica after = Replica.builder("a again").open();
         after.receive(log.get(1).message());
-        assertFalse(after.succession().resume(before.id(), 7));
+        assertFalse(after.parts().succession().resume(before.id(), 7));
         after.receive(log.get(0).message());
-        assertTrue(after.succession().resume(before.id(), 7));
+        assertTrue(after.parts().succession().resume(before.id(), 7));
     }
 }

@@ -243,7 +243,7 @@ final class LookingAtValuesTest {
             ReplicatedDocument card = replica.document("it");
             Card form = card.read(Card.class);
             of.look.accept(form.value);
-            card.update(Card.class, it -> new Card(it.title, of.create.apply("new")));
+            card.updateOrCreate(Card.class, it -> new Card(it.title, of.create.apply("new")));
             card.write(form, new Card("titled", form.value));
 
             assertEquals("Card[title=titled, value=new]", card.read(Card.class).toString());
@@ -256,7 +256,7 @@ final class LookingAtValuesTest {
         document.write(new Card("", of.create.apply("old")));
         var version = here.version();
         for (int round = 0; round < 2; round++) {
-            document.update(Card.class, it -> {
+            document.updateOrCreate(Card.class, it -> {
                 of.look.accept(it.value);
                 return it;
             });
@@ -272,7 +272,7 @@ final class LookingAtValuesTest {
         document.write(new Row(Stream.of("a", "b", "c").map(of.create).toList()));
         Row form = document.read(Row.class);
         form.values.forEach(of.look);
-        document.update(Row.class, it -> new Row(it.values.subList(1, 3)));
+        document.updateOrCreate(Row.class, it -> new Row(it.values.subList(1, 3)));
         document.write(form, new Row(List.of(form.values.get(0), form.values.get(1), of.create.apply("d"))));
         Talk.among(here, peer);
 
@@ -314,7 +314,7 @@ final class LookingAtValuesTest {
             if (isBefore) {
                 of.look.accept(form.value);
             }
-            document.update(Card.class, it -> new Card(it.title, of.create.apply("new")));
+            document.updateOrCreate(Card.class, it -> new Card(it.title, of.create.apply("new")));
             document.write(form, new Card("titled", rebuilt(of, "old", !isBefore)));
 
             assertEquals(
@@ -338,7 +338,8 @@ final class LookingAtValuesTest {
     void replacedItem_isFound_afterTheListHasComparedItsWords() {
         document.write(new Order(List.of(new Label(1), new Label(2), new Label(3))));
         Order form = document.read(Order.class);
-        document.update(Order.class, it -> new Order(List.of(it.values.get(0), it.values.get(1), new Label(4))));
+        document.updateOrCreate(
+                Order.class, it -> new Order(List.of(it.values.get(0), it.values.get(1), new Label(4))));
         document.write(form, new Order(List.of(form.values.get(0), new Label(5), form.values.get(2))));
 
         assertEquals("[L1, L5, L4]", document.read(Order.class).values.toString());
@@ -380,7 +381,7 @@ final class LookingAtValuesTest {
     @Test
     void set_losesAnElementWhoseEqualsNoticesTheLook() {
         document.write(new Group(Set.of(Customer.named("ann"), Customer.named("bob"))));
-        document.update(Group.class, it -> {
+        document.updateOrCreate(Group.class, it -> {
             Set<Customer> rest = new HashSet<>(it.members);
             rest.removeIf(each -> each.getPhones().isEmpty() && each.name.equals("ann"));
             return new Group(rest);

@@ -31,8 +31,8 @@ class ManyObjectsLockTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final Map<String, Consumer<Replica>> CALLS = Map.of(
             "digest", Replica::digest,
-            "tick", Replica::tick,
-            "audit", Replica::audit,
+            "tick", each -> each.parts().tick(),
+            "audit", each -> each.parts().audit(),
             "expire", Replica::expire,
             "compact", Replica::compact);
 
@@ -136,7 +136,7 @@ class ManyObjectsLockTest {
     @ValueSource(strings = {"tick", "digest"})
     void round_deletes1000Objects_andOneMoreForEachChange(String call) {
         fill(0, 3_000);
-        eu.tick();
+        eu.parts().tick();
         elapsed = Duration.ofDays(2);
         CALLS.get(call).accept(eu);
         assertEquals(2_000, filled());
@@ -256,7 +256,7 @@ class ManyObjectsLockTest {
     @Test
     void objectThatIsWrittenBetweenTwoSteps_doesNotExpire() {
         fill(0, 500);
-        eu.tick();
+        eu.parts().tick();
         elapsed = Duration.ofDays(2);
         List<Long> leftAtTheWrite = new ArrayList<>();
         eu.onPush(push -> {
@@ -265,7 +265,7 @@ class ManyObjectsLockTest {
                 eu.set("cart/499").add("milk");
             }
         });
-        eu.tick();
+        eu.parts().tick();
         assertEquals(List.of(500L - 128), leftAtTheWrite);
         assertEquals(Set.of("cart/499"), eu.names());
         assertEquals(Set.of("tea", "milk"), eu.set("cart/499").snapshot());

@@ -31,14 +31,14 @@ final class MemberIdsTest {
     private void leave(ReplicaId id, long rights, ReplicaId heir) {
         Replica leaving = replica(id);
         leaving.boundedCounter("seats").increment(rights);
-        leaving.succession().leave(heir);
+        leaving.parts().succession().leave(heir);
         Talk.among(office, leaving);
     }
 
     private void deploy() {
         seats.increment(10);
         leave(LEFT, 100, OFFICE);
-        office.succession().passOn(POD);
+        office.parts().succession().passOn(POD);
         Talk.among(office, pod);
         assertEquals(LEFT, pod.id());
     }
@@ -49,7 +49,7 @@ final class MemberIdsTest {
         deploy();
         leave(ReplicaId.of(4), 5, LEFT);
         if (isLongAgo) {
-            office.succession().retireAbsent(POD);
+            office.parts().succession().retireAbsent(POD);
         }
         assertEquals(Map.of(OFFICE, BigInteger.TEN, POD, BigInteger.valueOf(105)), seats.rightsByMember());
         office.retire(POD);
@@ -83,7 +83,7 @@ final class MemberIdsTest {
     void predecessor_doesNotStandForItsRunningSuccessor() {
         deploy();
         Map<ReplicaId, Boolean> members = new HashMap<>(Map.of(OFFICE, true, LEFT, false, POD, true));
-        office.succession().membersFrom(() -> members);
+        office.parts().succession().membersFrom(() -> members);
         office.retire(LEFT);
         assertEquals(Map.of(), office.reclaimRights(LEFT));
         Talk.among(office, pod);
@@ -101,7 +101,7 @@ final class MemberIdsTest {
         office.retire(POD);
         Talk.among(office, pod);
         Map<ReplicaId, Boolean> members = new HashMap<>(Map.of(OFFICE, true, POD, true));
-        office.succession().membersFrom(() -> members);
+        office.parts().succession().membersFrom(() -> members);
         seats.transfer(10, POD);
         Talk.among(office, pod);
         assertEquals(BigInteger.TEN, pod.boundedCounter("seats").ownRights());

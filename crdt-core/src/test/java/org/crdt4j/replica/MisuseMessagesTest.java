@@ -29,7 +29,7 @@ class MisuseMessagesTest {
     void nullFromTheUpdateOfARecord() {
         ReplicatedDocument note = replica.document("note");
         note.write(new Note("tea"));
-        assertSays("call delete()", NullPointerException.class, () -> note.update(Note.class, it -> null));
+        assertSays("call delete()", NullPointerException.class, () -> note.updateOrCreate(Note.class, it -> null));
         assertEquals(new Note("tea"), note.read(Note.class));
     }
 

@@ -267,11 +267,11 @@ final class MutableComponentsTest {
         assertNumber(1, of, here, peer);
         document.write(raised(of, document.read(typeOf(of))));
         assertNumber(2, of, here, peer);
-        document.update(typeOf(of), it -> raised(of, it));
+        document.updateOrCreate(typeOf(of), it -> raised(of, it));
         assertNumber(3, of, here, peer);
-        here.update(all -> all.document("it").update(typeOf(of), it -> raised(of, it)));
+        here.update(all -> all.document("it").updateOrCreate(typeOf(of), it -> raised(of, it)));
         document.write(document.read(typeOf(of)), raised(of, document.read(typeOf(of))));
-        peer.document("it").update(typeOf(of), it -> raised(of, it));
+        peer.document("it").updateOrCreate(typeOf(of), it -> raised(of, it));
         Talk.among(here, peer);
         here.close();
         assertNumber(6, of, open(), peer);
@@ -282,12 +282,12 @@ final class MutableComponentsTest {
     <R extends Record> void unchangedCopyAndFailedTransaction_writeNothing(Case<R> of) {
         document.write(of.first.get());
         var version = here.version();
-        document.update(typeOf(of), it -> it);
+        document.updateOrCreate(typeOf(of), it -> it);
         document.write(document.read(typeOf(of)));
         assertThrows(
                 ArithmeticException.class,
                 () -> here.update(all -> {
-                    all.document("it").update(typeOf(of), it -> raised(of, it));
+                    all.document("it").updateOrCreate(typeOf(of), it -> raised(of, it));
                     throw new ArithmeticException();
                 }));
         assertEquals(version, here.version());
@@ -303,7 +303,7 @@ final class MutableComponentsTest {
         Document other = CODEC.load(Document.type(), CODEC.save(plain));
         other.join(plain.write(raised(of, own)));
         assertEquals(1, of.number.apply(other.read(typeOf(of))).intValue());
-        other.join(plain.update(typeOf(of), it -> raised(of, it)));
+        other.join(plain.updateOrCreate(typeOf(of), it -> raised(of, it)));
         assertEquals(2, of.number.apply(other.read(typeOf(of))).intValue());
     }
 
@@ -314,7 +314,7 @@ final class MutableComponentsTest {
         document.write(own);
         assertEquals(own, document.read(typeOf(of)));
         R read = peer.document("it").read(typeOf(of));
-        peer.document("it").update(typeOf(of), it -> {
+        peer.document("it").updateOrCreate(typeOf(of), it -> {
             assertEquals(read, it);
             return it;
         });
@@ -326,10 +326,10 @@ final class MutableComponentsTest {
     <R extends Record> void changeThatIsNotWritten_isGoneAfterAnUpdate(Case<R> of) {
         document.write(of.first.get());
         raised(of, document.read(typeOf(of)));
-        document.update(typeOf(of), it -> it);
+        document.updateOrCreate(typeOf(of), it -> it);
         assertNumber(0, of, here, peer);
 
-        Consumer<ReplicatedDocument> failing = target -> target.update(typeOf(of), it -> {
+        Consumer<ReplicatedDocument> failing = target -> target.updateOrCreate(typeOf(of), it -> {
             raised(of, it);
             throw new ArithmeticException();
         });
@@ -340,7 +340,7 @@ final class MutableComponentsTest {
         assertThrows(
                 ArithmeticException.class,
                 () -> here.update(all -> {
-                    all.document("it").update(typeOf(of), it -> raised(of, it));
+                    all.document("it").updateOrCreate(typeOf(of), it -> raised(of, it));
                     throw new ArithmeticException();
                 }));
         assertNumber(0, of, here, peer);
@@ -367,7 +367,7 @@ final class MutableComponentsTest {
         own.bean.cache = "filled";
 
         for (Task task : List.of(own, read.tasks.get(1))) {
-            document.update(
+            document.updateOrCreate(
                     Plan.class,
                     it -> new Plan(
                             it.tasks.stream().filter(each -> !each.equals(task)).toList()));
@@ -456,7 +456,7 @@ final class MutableComponentsTest {
     @Test
     void defaultAndValueAssignedByPath_areNotShared() {
         Bean bean = new Bean();
-        document.update(Policy.of(Task.class).orElse("bean", bean), it -> {
+        document.updateOrCreate(Policy.of(Task.class).orElse("bean", bean), it -> {
             it.bean.count = 7;
             return it;
         });

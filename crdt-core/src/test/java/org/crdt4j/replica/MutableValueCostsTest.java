@@ -99,7 +99,7 @@ final class MutableValueCostsTest {
             long least = Long.MAX_VALUE;
             for (int round = 0; round < 5; round++) {
                 long before = threads.getCurrentThreadAllocatedBytes();
-                site.update(Site.class, Site::visited);
+                site.updateOrCreate(Site.class, Site::visited);
                 least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
             }
             return least;

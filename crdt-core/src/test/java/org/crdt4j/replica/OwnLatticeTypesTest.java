@@ -155,7 +155,7 @@ class OwnLatticeTypesTest {
         us.object("best", type).update(scores -> scores.enter(1, 7));
         Talk.exchange(us, eu);
 
-        Talk.deliver(us, eu, us.audit().orElseThrow());
+        Talk.deliver(us, eu, us.parts().audit().orElseThrow());
 
         assertEquals(0, eu.stats().divergences());
     }
@@ -168,7 +168,7 @@ class OwnLatticeTypesTest {
         us.digest();
         reads = 0;
 
-        assertTrue(us.audit().isPresent());
+        assertTrue(us.parts().audit().isPresent());
 
         assertTrue(reads >= 10 && reads <= 14, reads + " objects were read, and a range has 10");
     }

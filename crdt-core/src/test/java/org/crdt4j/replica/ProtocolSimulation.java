@@ -376,8 +376,8 @@ final class ProtocolSimulation {
         SimulatedSite heir = sites.get(drawing.nextInt(sites.size()));
         SimulatedSite witness = other(site);
         if (drawing.nextInt(3) > 0) {
-            site.replica().succession().passOn(heir.replica().id());
-        } else if (site.replica().succession().handOver(heir.replica().id())) {
+            site.replica().parts().succession().passOn(heir.replica().id());
+        } else if (site.replica().parts().succession().handOver(heir.replica().id())) {
             for (int round = 0; round < 3; round++) {
                 exchange(site, witness);
             }

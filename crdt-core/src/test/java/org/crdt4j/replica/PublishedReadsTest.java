@@ -155,10 +155,11 @@ class PublishedReadsTest {
             Supplier<Object> reader = kind.reader(replica);
             Object expected = often(reader);
 
-            Object read = replica.readTogether(() -> entryOf(replica)
-                    .hold(live -> CompletableFuture.supplyAsync(reader)
-                            .orTimeout(1, TimeUnit.MINUTES)
-                            .join()));
+            Object read = replica.parts()
+                    .readTogether(() -> entryOf(replica)
+                            .hold(live -> CompletableFuture.supplyAsync(reader)
+                                    .orTimeout(1, TimeUnit.MINUTES)
+                                    .join()));
 
             assertEquals(expected, read);
         }
@@ -218,7 +219,7 @@ class PublishedReadsTest {
                 }
                 default -> {
                     seconds.addAndGet(3L * number);
-                    here.tick();
+                    here.parts().tick();
                     pick(random.nextInt(10), here::expire, here::compact, here::checkpoint);
                 }
             }
@@ -236,7 +237,7 @@ class PublishedReadsTest {
         often(kept::value);
         ReplicaState state = replica.parts().state();
 
-        replica.readTogether(() -> {
+        replica.parts().readTogether(() -> {
             state.replace(entryOf(replica), entryOf(replica).copy());
             return true;
         });

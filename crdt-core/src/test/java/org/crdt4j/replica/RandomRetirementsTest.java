@@ -146,7 +146,7 @@ class RandomRetirementsTest {
         /* The heir may end at the same time, and the one that begins may change something before it has an identity. */
         private void end(Site site, Site other) {
             Site heir = sites.get(random.nextInt(sites.size()));
-            site.replica.succession().handOver(heir.replica.id());
+            site.replica.parts().succession().handOver(heir.replica.id());
             if (site == other) {
                 return; // it stays, under another identity
             }
@@ -160,7 +160,7 @@ class RandomRetirementsTest {
             }
             ReplicaId before = next.replica.id();
             for (Site owner : sites) {
-                owner.replica.succession().passOn(before);
+                owner.replica.parts().succession().passOn(before);
                 talk(owner, next);
             }
             successions += next.replica.id().equals(before) ? 0 : 1;
@@ -177,7 +177,7 @@ class RandomRetirementsTest {
             List<ReplicaId> known = new ArrayList<>(site.replica.version().origins());
             known.remove(site.replica.id());
             if (keepsNothing && random.nextInt(3) > 0) {
-                site.replica.succession().retireAbsent(ReplicaId.of(1 + random.nextInt(born)));
+                site.replica.parts().succession().retireAbsent(ReplicaId.of(1 + random.nextInt(born)));
             } else if (!known.isEmpty()) {
                 site.replica.retire(known.get(random.nextInt(known.size())));
             }

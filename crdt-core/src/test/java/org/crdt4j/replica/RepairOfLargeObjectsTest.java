@@ -34,7 +34,7 @@ class RepairOfLargeObjectsTest {
         Replica us = open(2);
         Talk.among(twin("no"), us);
         try (CapturedLog log = new CapturedLog()) {
-            Talk.deliver(eu, us, eu.audit().orElseThrow());
+            Talk.deliver(eu, us, eu.parts().audit().orElseThrow());
             Talk.among(eu, us);
 
             assertEquals(Set.of("yes", "no"), us.set("words").snapshot());

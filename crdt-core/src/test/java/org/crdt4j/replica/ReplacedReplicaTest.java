@@ -65,7 +65,7 @@ final class ReplacedReplicaTest {
         Replica successor() {
             Replica next = Replica.builder("successor").open();
             replica.deltasSince(VersionVector.empty()).forEach(next::receive);
-            assertTrue(next.succession().resume(replica.id(), 1));
+            assertTrue(next.parts().succession().resume(replica.id(), 1));
             return next;
         }
 

@@ -308,14 +308,14 @@ class ReplicaTest {
         List.of("a", "b", "c").forEach(name -> large.counter(name).increment());
         large.messagesSince(us.version()).forEachRemaining(message -> {
             us.receive(message);
-            us.trim();
+            us.parts().trim();
         });
         assertEquals(large.version(), us.version());
 
         Replica writer = Replica.builder("writer").open();
         List<Refusal> told = new ArrayList<>();
         writer.onRefusedByPeer(told::add);
-        writer.trim();
+        writer.parts().trim();
         writer.register("title").assign(SmallValues.TOO_LONG);
         Talk.among(writer, Replica.builder("strict").codec(SmallValues.CODEC).open());
         assertEquals("title", told.get(0).object());

@@ -161,7 +161,7 @@ final class RestoreOfInternalObjectsTest {
                 if (random.nextBoolean()) {
                     replica.retire(each);
                 } else {
-                    replica.succession().retireAbsent(each);
+                    replica.parts().succession().retireAbsent(each);
                 }
             }
         }
@@ -178,7 +178,7 @@ final class RestoreOfInternalObjectsTest {
         Talk.among(eu, us);
 
         CompletableFuture<Void> asked = new CompletableFuture<>();
-        Subscription events = restored.onLocalEvent(event -> asked.complete(null));
+        Subscription events = restored.parts().onLocalEvent(event -> asked.complete(null));
         FutureTask<Boolean> request =
                 new FutureTask<>(() -> restored.boundedCounter("stock").requestRights(4, Duration.ofMinutes(2)));
         new Thread(request).start();

@@ -218,7 +218,9 @@ class RestoreSimulationTest {
         private void compare(Replica from, Replica to) {
             if (from != to) {
                 deliver(from, to, List.of(from.digest()).iterator());
-                from.audit().ifPresent(audit -> deliver(from, to, List.of(audit).iterator()));
+                from.parts()
+                        .audit()
+                        .ifPresent(audit -> deliver(from, to, List.of(audit).iterator()));
             }
         }
 

@@ -245,7 +245,7 @@ class RestoredBackupTest {
         Shop shop = new Shop();
         Replica restored = shop.restoreAfter(5);
         sell(restored, "new", 40);
-        restored.onConfirmedPush(shop.us::receive);
+        restored.parts().onConfirmedPush(shop.us::receive);
         restored.counter("hits").increment();
         restored.receive(Talk.push(shop.us, peer -> peer.set("orders").remove("lost3")));
         assertSales(55, restored, shop.us);
@@ -480,7 +480,7 @@ class RestoredBackupTest {
         for (Replica other : List.of(asia, twins.restored)) {
             String reason = assertThrows(DuplicateReplicaException.class, () -> {
                         Talk.among(other, twins.us);
-                        Talk.deliver(other, twins.us, other.audit().orElseThrow());
+                        Talk.deliver(other, twins.us, other.parts().audit().orElseThrow());
                     })
                     .getMessage();
             assertTrue(reason.contains("empty storage"), reason);
@@ -556,7 +556,7 @@ class RestoredBackupTest {
             }
             eu.compact(List.of(us.version()));
             Talk.among(eu, us);
-            assertEquals(List.of(), Talk.replies(us, eu.audit().orElseThrow()), "seed " + seed);
+            assertEquals(List.of(), Talk.replies(us, eu.parts().audit().orElseThrow()), "seed " + seed);
         }
     }
 
@@ -567,7 +567,7 @@ class RestoredBackupTest {
         eu.boundedCounter("stock").increment(Long.MAX_VALUE);
         us.boundedCounter("stock").increment(Long.MAX_VALUE);
         Talk.among(eu, us);
-        assertEquals(List.of(), Talk.replies(us, eu.audit().orElseThrow()));
+        assertEquals(List.of(), Talk.replies(us, eu.parts().audit().orElseThrow()));
     }
 
     @Test
@@ -580,8 +580,8 @@ class RestoredBackupTest {
         Replica peer = open(ReplicaId.of(2), new InMemoryStorage());
         Talk.among(twins.get(1), peer);
         Replica eu = twins.get(0);
-        assertEquals(List.of(), Talk.replies(peer, eu.audit().orElseThrow()));
-        Talk.deliver(eu, peer, eu.audit().orElseThrow());
+        assertEquals(List.of(), Talk.replies(peer, eu.parts().audit().orElseThrow()));
+        Talk.deliver(eu, peer, eu.parts().audit().orElseThrow());
         Talk.among(eu, peer);
         assertEquals(Set.of(true, false), peer.set("b").snapshot());
     }

@@ -57,7 +57,7 @@ final class ReturningReplicaTest {
         if (byOperator) {
             eu.retire(ship.id());
         } else {
-            eu.succession().retireAbsent(ship.id());
+            eu.parts().succession().retireAbsent(ship.id());
         }
         meanwhile.accept(eu);
         cluster.days(30, eu, us);
@@ -97,7 +97,7 @@ final class ReturningReplicaTest {
     void totalThatWasReset_staysAway_ifAnotherChangeArrivesFirst() {
         shipCountsBeforeAndDuringAReset(false);
         eu.receive(Talk.push(ship, replica -> replica.set("ports").add("Cork")));
-        eu.receive(ship.capabilities());
+        eu.receive(ship.parts().capabilities());
         cluster.days(1, eu, us);
         cluster.settle(eu, us, ship);
 

@@ -50,7 +50,7 @@ class RightsAfterLeavingTest {
         Replica old = withSeats(100);
         Replica keeper = withSeats(1);
         Replica seller = withSeats(1);
-        old.succession().leave(keeper.id());
+        old.parts().succession().leave(keeper.id());
         Talk.among(old, keeper, seller);
         BlockingQueue<byte[]> requests = new LinkedBlockingQueue<>();
         seller.onPush(requests::add);
@@ -68,7 +68,7 @@ class RightsAfterLeavingTest {
         Replica old = withSeats(5);
         Replica keeper = replica();
         keeper.counter("requests").increment();
-        old.succession().leave(keeper.id());
+        old.parts().succession().leave(keeper.id());
         Talk.exchange(old, keeper);
         Replica late = replica();
         keeper.onPush(late::receive);
@@ -83,10 +83,10 @@ class RightsAfterLeavingTest {
         ReplicaId identity = old.id();
         Replica keeper = withSeats(1);
         Replica next = replica();
-        old.succession().leave(keeper.id());
+        old.parts().succession().leave(keeper.id());
         Talk.exchange(old, keeper);
         assertTrue(keeper.boundedCounter("seats").requestRights(6, Duration.ZERO));
-        assertTrue(keeper.succession().passOn(next.id()));
+        assertTrue(keeper.parts().succession().passOn(next.id()));
         Talk.exchange(keeper, next);
         assertEquals(identity, next.id());
         Replica giver = withSeats(3);
@@ -105,7 +105,7 @@ class RightsAfterLeavingTest {
         ReplicaId identity = old.id();
         Replica keeper = withSeats(1);
         Replica operator = withSeats(1);
-        old.succession().leave(keeper.id());
+        old.parts().succession().leave(keeper.id());
         Talk.among(old, keeper, operator);
 
         assertTrue(keeper.boundedCounter("seats").requestRights(6, Duration.ZERO));
@@ -121,12 +121,12 @@ class RightsAfterLeavingTest {
         ReplicaId identity = old.id();
         Replica keeper = withSeats(1);
         Replica next = replica();
-        old.succession().leave(keeper.id());
+        old.parts().succession().leave(keeper.id());
         Talk.among(old, keeper, next);
         List<byte[]> pushes = new ArrayList<>();
         keeper.onPush(pushes::add);
         assertTrue(keeper.boundedCounter("seats").requestRights(6, Duration.ZERO));
-        assertTrue(keeper.succession().passOn(next.id()));
+        assertTrue(keeper.parts().succession().passOn(next.id()));
         pushes.subList(1, pushes.size()).forEach(next::receive);
         assertEquals(0, sellAll(next));
         next.receive(pushes.get(0));
@@ -140,10 +140,10 @@ class RightsAfterLeavingTest {
         Replica keeper = withSeats(1);
         Replica newcomer = replica();
         ReplicaId name = newcomer.id();
-        newcomer.succession().leave(heir.id());
-        heir.succession().leave(keeper.id());
+        newcomer.parts().succession().leave(heir.id());
+        heir.parts().succession().leave(keeper.id());
         Talk.exchange(heir, keeper);
-        assertTrue(keeper.succession().passOn(name));
+        assertTrue(keeper.parts().succession().passOn(name));
         Talk.exchange(newcomer, keeper);
         assertEquals(6, sellAll(keeper));
     }
@@ -155,9 +155,9 @@ class RightsAfterLeavingTest {
         Replica stored =
                 Replica.builder("stored").storage(new InMemoryStorage()).open();
         stored.boundedCounter("seats").increment(2);
-        old.succession().leave(stored.id());
+        old.parts().succession().leave(stored.id());
         Talk.exchange(old, stored);
-        stored.succession().leave(stays.id());
+        stored.parts().succession().leave(stays.id());
         Talk.exchange(stored, stays);
         assertEquals(2, sellAll(stored));
         assertEquals(6, sellAll(stays));
@@ -216,12 +216,15 @@ class RightsAfterLeavingTest {
                 case 3 -> free -= sellAll(pod.replica);
                 case 4, 5 -> {
                     if (!other.equals(pod)) {
-                        assertTrue(pod.replica.succession().leave(other.name), seed);
+                        assertTrue(pod.replica.parts().succession().leave(other.name), seed);
                         running.remove(pod);
                     }
                 }
                 case 6 ->
-                    pod.replica.succession().passOn(any(all.subList(Math.max(0, all.size() - 4), all.size())).name);
+                    pod.replica
+                            .parts()
+                            .succession()
+                            .passOn(any(all.subList(Math.max(0, all.size() - 4), all.size())).name);
                 case 7 -> any(all).replica.deltasSince(pod.replica.version()).forEach(pod.replica::receive);
                 case 8 -> reconnect(pod, other);
                 case 9 -> sellThrough(pod.replica, other.replica);
@@ -235,7 +238,7 @@ class RightsAfterLeavingTest {
         /* If the replica gives its identity away, its next node introduces it under the new one. */
         private void reconnect(Pod pod, Pod heir) {
             ReplicaId before = pod.replica.id();
-            pod.replica.succession().disconnect(heir.name);
+            pod.replica.parts().succession().disconnect(heir.name);
             if (!pod.replica.id().equals(before)) {
                 running.set(running.indexOf(pod), new Pod(pod.replica, pod.replica.id()));
             }

@@ -185,7 +185,7 @@ final class RoutedObjectsTest {
         loaded.onPush(taker::receive);
         taker.onPush(request -> {
             taker.deltasSince(loaded.version()).forEach(loaded::receive);
-            loaded.succession().resume(ended.id(), 1);
+            loaded.parts().succession().resume(ended.id(), 1);
             loaded.digest();
         });
 

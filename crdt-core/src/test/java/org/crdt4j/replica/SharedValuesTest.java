@@ -74,7 +74,7 @@ final class SharedValuesTest {
         assertEquals(template, plans.read("dee", it -> it.read(Plan.class)).orElseThrow());
         Plan form = bob.read(Plan.class);
 
-        ann.update(Plan.class, it -> it.withSeats(6));
+        ann.updateOrCreate(Plan.class, it -> it.withSeats(6));
 
         assertEquals(List.of(6, 5, 5), List.of(seatsIn(ann), seatsIn(bob), seatsIn(here.document("cy"))));
         assertEquals(5, plans.read("dee", it -> it.read(Plan.class)).orElseThrow().seats[0]);
@@ -89,7 +89,7 @@ final class SharedValuesTest {
         Document fork = origin.fork();
         assertEquals(origin.read(Plan.class), fork.read(Plan.class));
 
-        fork.update(Plan.class, it -> it.withSeats(6));
+        fork.updateOrCreate(Plan.class, it -> it.withSeats(6));
 
         assertEquals(5, origin.read(Plan.class).seats[0]);
         assertEquals(6, origin.merge(fork).read(Plan.class).seats[0]);
@@ -132,7 +132,7 @@ final class SharedValuesTest {
         Plan form = ann.read(Plan.class);
         assertThrows(
                 ArithmeticException.class,
-                () -> ann.update(Plan.class, it -> it.withSeats(6).withSeats(Math.toIntExact(Long.MAX_VALUE))));
+                () -> ann.updateOrCreate(Plan.class, it -> it.withSeats(6).withSeats(Math.toIntExact(Long.MAX_VALUE))));
 
         ann.write(form, form.titled("saved"));
 
@@ -146,7 +146,7 @@ final class SharedValuesTest {
         Plan read = bob.read(Plan.class);
         giveTemplateTo(ann, here.document("cy"));
 
-        ann.update(Plan.class, it -> it.withSeats(6));
+        ann.updateOrCreate(Plan.class, it -> it.withSeats(6));
 
         assertSame(read, bob.read(Plan.class));
     }

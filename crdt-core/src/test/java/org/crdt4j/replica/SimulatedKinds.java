@@ -29,7 +29,7 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.ValueChange;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.op.OpAddWinsSet;
@@ -341,7 +341,7 @@ final class SimulatedKinds {
     private static final class MapsOfSets
             extends SimulatedKind<
                     ObservedRemoveMap<String, AddWinsSet<String>, DotMap<String, DotSet>, SetChange<String>>,
-                    Causal<DotMap<String, KeyStore<DotMap<String, DotSet>>>>,
+                    Causal<DotMap<String, KeyedStore<DotMap<String, DotSet>>>>,
                     MapChange<String, Optional<SetChange<String>>>> {
 
         MapsOfSets() {
@@ -386,7 +386,7 @@ final class SimulatedKinds {
     private static final class MapsOfCounters
             extends SimulatedKind<
                     ObservedRemoveMap<String, ResettableCounter, CountStore, ValueChange<BigInteger>>,
-                    Causal<DotMap<String, KeyStore<CountStore>>>,
+                    Causal<DotMap<String, KeyedStore<CountStore>>>,
                     MapChange<String, Optional<ValueChange<BigInteger>>>> {
 
         MapsOfCounters() {

@@ -56,7 +56,7 @@ final class SkippedOffsetsTest {
     private void pass(int seconds) {
         for (int second = 0; second < seconds; second++) {
             nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
-            shop.tick();
+            shop.parts().tick();
         }
     }
 

@@ -164,7 +164,7 @@ class SlowListenersTest {
         stopCalls(eu);
 
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-        eu.tick(); // it leaves the removal to the author
+        eu.parts().tick(); // it leaves the removal to the author
         goOn();
         assertEquals(List.of(Set.of("hall")), told);
 

@@ -60,11 +60,11 @@ class SuccessionTest {
 
     /** Ends a replica in order, and begins another one. */
     private Replica restart(Replica ending) {
-        ending.succession().handOver(keeper.id());
+        ending.parts().succession().handOver(keeper.id());
         Talk.exchange(ending, keeper);
         ending.close();
         Replica next = replica();
-        keeper.succession().passOn(next.id());
+        keeper.parts().succession().passOn(next.id());
         Talk.exchange(keeper, next);
         return next;
     }
@@ -110,16 +110,16 @@ class SuccessionTest {
         Replica pod = replica();
         count(pod);
         ReplicaId first = pod.id();
-        pod.succession().handOver(keeper.id());
+        pod.parts().succession().handOver(keeper.id());
         Talk.exchange(pod, keeper);
         Replica early = replica();
         ReplicaId second = early.id();
-        keeper.succession().passOn(second);
+        keeper.parts().succession().passOn(second);
         count(early);
         Talk.exchange(keeper, early);
         assertEquals(second, early.id());
         Replica next = replica();
-        assertTrue(early.succession().passOn(next.id()));
+        assertTrue(early.parts().succession().passOn(next.id()));
         Talk.exchange(early, next);
         assertEquals(first, next.id());
         count(next);
@@ -134,13 +134,13 @@ class SuccessionTest {
         count(one);
         count(other);
         List<ReplicaId> identities = List.of(one.id(), other.id());
-        one.succession().handOver(other.id());
-        other.succession().handOver(keeper.id());
+        one.parts().succession().handOver(other.id());
+        other.parts().succession().handOver(keeper.id());
         Talk.exchange(one, keeper);
         Talk.exchange(other, keeper);
         for (int begun = 0; begun < 2; begun++) {
             Replica next = replica();
-            assertTrue(keeper.succession().passOn(next.id()));
+            assertTrue(keeper.parts().succession().passOn(next.id()));
             Talk.exchange(keeper, next);
             assertTrue(identities.contains(next.id()), next.id()::toString);
             count(next);
@@ -156,7 +156,7 @@ class SuccessionTest {
         Replica pod = replica();
         Replica next = replica();
         List<byte[]> pushes = Talk.pushes(pod, SuccessionTest::count);
-        byte[] last = Talk.push(pod, ending -> ending.succession().handOver(next.id()));
+        byte[] last = Talk.push(pod, ending -> ending.parts().succession().handOver(next.id()));
         ReplicaId before = next.id();
         pushes.subList(1, pushes.size()).forEach(next::receive);
         next.receive(last);
@@ -175,7 +175,7 @@ class SuccessionTest {
         byte[] first = Talk.push(keeper, SuccessionTest::operate);
         pod.receive(first);
         next.receive(Talk.push(pod, SuccessionTest::operate));
-        next.receive(Talk.push(pod, ending -> ending.succession().handOver(next.id())));
+        next.receive(Talk.push(pod, ending -> ending.parts().succession().handOver(next.id())));
         ReplicaId before = next.id();
         next.receive(next.digest());
         assertEquals(before, next.id());
@@ -195,10 +195,10 @@ class SuccessionTest {
         Replica pod = replica();
         count(pod);
         ReplicaId gone = pod.id();
-        pod.succession().handOver(keeper.id());
+        pod.parts().succession().handOver(keeper.id());
         Talk.exchange(pod, keeper);
         keeper.retire(gone);
-        assertFalse(keeper.succession().passOn(replica().id()));
+        assertFalse(keeper.parts().succession().passOn(replica().id()));
     }
 
     @Test
@@ -206,7 +206,7 @@ class SuccessionTest {
         Replica kept = Replica.builder("kept").storage(new InMemoryStorage()).open();
         ReplicaId before = kept.id();
         count(kept);
-        assertFalse(kept.succession().handOver(keeper.id()));
+        assertFalse(kept.parts().succession().handOver(keeper.id()));
         assertEquals(before, kept.id());
     }
 
@@ -223,7 +223,7 @@ class SuccessionTest {
             event++;
             keeper.receive(Talk.encode(new Message.Push(forger, event, event, event - 1, row)));
         }
-        assertFalse(keeper.succession().passOn(replica().id()));
+        assertFalse(keeper.parts().succession().passOn(replica().id()));
         assertCounted(1, keeper);
     }
 }

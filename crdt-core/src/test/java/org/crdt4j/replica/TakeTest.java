@@ -143,7 +143,7 @@ final class TakeTest {
 
     @Test
     void replicaThatWaitsForItsFirstData_isNotSoldOut() throws InterruptedException {
-        Subscription waiting = eu.succession().hasDataWhen(() -> false);
+        Subscription waiting = eu.parts().succession().hasDataWhen(() -> false);
         assertEquals(TakeResult.TIMED_OUT, stock(eu).take(1, Duration.ofMillis(4)));
         waiting.close();
         assertEquals(TakeResult.SOLD_OUT, stock(eu).take(1, LONG));

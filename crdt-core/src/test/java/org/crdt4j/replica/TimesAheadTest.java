@@ -72,9 +72,9 @@ final class TimesAheadTest {
                         .size());
 
         now = now.plusSeconds(3_599);
-        assertEquals(Map.of(fast.id(), YEAR), eu.writersAhead());
+        assertEquals(Map.of(fast.id(), YEAR), eu.parts().writersAhead());
         now = now.plusSeconds(1);
-        assertEquals(Map.of(), eu.writersAhead());
+        assertEquals(Map.of(), eu.parts().writersAhead());
     }
 
     @Test
@@ -84,12 +84,12 @@ final class TimesAheadTest {
         Talk.among(fast, relay);
         relay.map("prices").put("milk", 1);
         Talk.among(relay, eu);
-        assertEquals(Map.of(fast.id(), YEAR), eu.writersAhead());
+        assertEquals(Map.of(fast.id(), YEAR), eu.parts().writersAhead());
 
         now = now.plusSeconds(3_600);
         relay.map("prices").put("milk", 2);
         Talk.among(relay, eu);
-        assertEquals(Map.of(), eu.writersAhead());
+        assertEquals(Map.of(), eu.parts().writersAhead());
     }
 
     @Test
@@ -97,7 +97,7 @@ final class TimesAheadTest {
         fast.operations("sold", OpPnCounter.type()).update(counter -> counter.increment(1));
         Talk.among(fast, eu);
 
-        assertEquals(Set.of(fast.id()), eu.writersAhead().keySet());
+        assertEquals(Set.of(fast.id()), eu.parts().writersAhead().keySet());
     }
 
     @Test
@@ -114,7 +114,7 @@ final class TimesAheadTest {
                 builder("eu").storage(SimulatedSite.copy(storage)).open()) {
             assertEquals(
                     eu.register("title").value(), restarted.register("title").value());
-            assertEquals(Map.of(), restarted.writersAhead());
+            assertEquals(Map.of(), restarted.parts().writersAhead());
         }
     }
 

@@ -65,7 +65,7 @@ final class TypeConflictTest {
         assertEquals(Set.of("milk", "tea"), eu.set("cart").elements());
         assertEquals(eu.version(), us.version());
         assertTrue(eu.compact(List.of(eu.version(), us.version())));
-        Talk.deliver(eu, us, eu.audit().orElseThrow());
+        Talk.deliver(eu, us, eu.parts().audit().orElseThrow());
         assertEquals(List.of(CART, CART), told);
         assertEquals(Map.of("TypeConflict", 1L), us.stats().refused());
         assertEquals(0, eu.stats().divergences() + us.stats().divergences());

@@ -34,15 +34,15 @@ final class UnusedIdentitiesTest {
 
     private ReplicaId leave(Replica replica) {
         ReplicaId id = replica.id();
-        replica.succession().leave(keeper.id());
+        replica.parts().succession().leave(keeper.id());
         Talk.exchange(keeper, replica);
         return id;
     }
 
     private void pass(int minutes) {
-        keeper.succession().retireUnused(HOUR);
+        keeper.parts().succession().retireUnused(HOUR);
         now = now.plus(Duration.ofMinutes(minutes));
-        keeper.succession().retireUnused(HOUR);
+        keeper.parts().succession().retireUnused(HOUR);
     }
 
     @Test
@@ -67,7 +67,7 @@ final class UnusedIdentitiesTest {
             keeper.compact();
             assertEquals(List.of(keeper.id()), keeper.version().origins());
             Replica job = start();
-            keeper.succession().passOn(job.id());
+            keeper.parts().succession().passOn(job.id());
             Talk.exchange(keeper, job);
             job.boundedCounter("seats").decrement();
             assertEquals(identity, leave(job));
@@ -90,7 +90,7 @@ final class UnusedIdentitiesTest {
         assertEquals(
                 64 + 8,
                 IntStream.range(100, 200)
-                        .filter(id -> keeper.succession().passOn(ReplicaId.of(id)))
+                        .filter(id -> keeper.parts().succession().passOn(ReplicaId.of(id)))
                         .count());
     }
 }

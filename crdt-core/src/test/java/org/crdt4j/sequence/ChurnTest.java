@@ -101,7 +101,7 @@ class ChurnTest {
             if (number % 100 == 99) {
                 var stable = all.get(0).version().meet(all.get(1).version());
                 Stability stability = Stability.of(stable, stable, id -> false);
-                all.forEach(replica -> replica.compact(stability));
+                all.forEach(replica -> replica.parts().compact(stability));
                 if (number % OPERATIONS >= OPERATIONS / 2) {
                     sizes[number / OPERATIONS] += sizeOf(writer) / (OPERATIONS / 200);
                 }
@@ -113,6 +113,7 @@ class ChurnTest {
 
     private static Replica open(int id) {
         return Replica.builder("replica-" + id)
+                .parts()
                 .id(ReplicaId.of(id))
                 .time(() -> Instant.EPOCH)
                 .open();

@@ -25,13 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 class LateEditsTest {
 
     private final InMemoryStorage disk = new InMemoryStorage();
-    private final Replica office = Replica.builder("office").id(ReplicaId.of(1)).open();
+    private final Replica office =
+            Replica.builder("office").parts().id(ReplicaId.of(1)).open();
     private Replica ship = openShip();
     private final ReplicatedRichText inOffice = office.richText("log");
     private final ReplicatedRichText onShip = ship.richText("log");
 
     private Replica openShip() {
-        return Replica.builder("ship").id(ReplicaId.of(2)).storage(disk).open();
+        return Replica.builder("ship").parts().id(ReplicaId.of(2)).storage(disk).open();
     }
 
     private void exchange() {
@@ -52,7 +53,7 @@ class LateEditsTest {
             inOffice.insert(1, "-");
             delete(office, 1, 2);
             if (round % 50 == 49) {
-                office.compact(Stability.of(office.version(), office.version(), id -> false));
+                office.parts().compact(Stability.of(office.version(), office.version(), id -> false));
                 office.digest();
             }
         }

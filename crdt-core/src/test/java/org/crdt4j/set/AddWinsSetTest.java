@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.HybridClock;
@@ -32,6 +33,19 @@ class AddWinsSetTest {
         dublin.join(madrid.state());
         madrid.join(dublin.state());
         assertEquals(dublin, madrid);
+    }
+
+    @Test
+    void stream_hasTheElementsAtItsStart_whileTheSetChanges() {
+        var numbers = new AddWinsSet<Integer>();
+        IntStream.range(0, 100).forEach(numbers::add);
+        numbers.stream().forEach(number -> {
+            numbers.remove(number);
+            numbers.add(number + 100);
+        });
+        assertEquals(
+                IntStream.range(100, 200).boxed().toList(),
+                numbers.stream().sorted().toList());
     }
 
     @Test

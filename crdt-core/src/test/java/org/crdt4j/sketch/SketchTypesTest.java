@@ -30,6 +30,7 @@ final class SketchTypesTest {
 
     private static Replica replica(String name, long id) {
         return Replica.builder(name)
+                .parts()
                 .id(ReplicaId.of(id))
                 .time(() -> Instant.ofEpochMilli(1_000))
                 .open();

@@ -132,6 +132,7 @@ class BehindCompactionTest {
             isQueue = random.nextInt(4) == 0;
             for (int number = 0; number < 4; number++) {
                 Replica replica = Replica.builder("replica-" + number)
+                        .parts()
                         .id(ReplicaId.of(random.nextLong()))
                         .time(() -> Instant.ofEpochMilli(millis))
                         .open();
@@ -170,7 +171,7 @@ class BehindCompactionTest {
                     .reduce(VersionVector::meet)
                     .orElseThrow();
             if (compacts) {
-                replica.compact(Stability.of(VersionVector.empty(), stable, id -> true));
+                replica.parts().compact(Stability.of(VersionVector.empty(), stable, id -> true));
             }
         }
 

@@ -338,9 +338,9 @@ final class Holders {
                         (it, n) -> toggle(it, n, n % 2 == 0, true),
                         (it, n) -> toggle(it, n, n % 2 == 1, false),
                         it -> field.apply(it.read(Narrow.class))));
-        ObjIntConsumer<ReplicatedDocument> type = (it, n) -> it.update(
+        ObjIntConsumer<ReplicatedDocument> type = (it, n) -> it.updateOrCreate(
                 Written.class, old -> new Written(typed(old.text, n), typed(old.rich, n), old.count + (1L << n)));
-        ObjIntConsumer<ReplicatedDocument> erase = (it, n) -> it.update(
+        ObjIntConsumer<ReplicatedDocument> erase = (it, n) -> it.updateOrCreate(
                 Written.class,
                 old -> new Written(old.text.replace(character(n), ""), old.rich.replace(character(n), ""), old.count));
         add("text", inRecord(), type, erase, it -> numbers(it.read(Written.class).text));
@@ -360,7 +360,7 @@ final class Holders {
 
     private static void toggle(ReplicatedDocument document, int n, boolean isNarrow, boolean adds) {
         if (isNarrow) {
-            document.update(
+            document.updateOrCreate(
                     Narrow.class,
                     old -> new Narrow(
                             new HashSet<>(with(old.set, n, adds)),
@@ -368,7 +368,7 @@ final class Holders {
                             with(old.movable, n, adds)));
         } else {
             long wide = n;
-            document.update(
+            document.updateOrCreate(
                     Wide.class,
                     old -> new Wide(
                             new HashSet<>(with(old.set, wide, adds)),

@@ -121,6 +121,7 @@ final class ReadingRun<T> {
 
     private Replica open(int number) {
         ReplicaBuilder builder = Replica.builder("replica-" + number)
+                .parts()
                 .id(ReplicaId.of(number + 1))
                 .type(placement.type())
                 .storage(storages.get(number))

@@ -283,7 +283,7 @@ final class TwinWorkloads {
             objects.document("card").delete();
             return;
         }
-        objects.document("card").update(Card.class, card -> {
+        objects.document("card").updateOrCreate(Card.class, card -> {
             Set<Integer> tags = new HashSet<>(card.tags());
             int tag = random.nextInt(10);
             if (!tags.remove(tag)) {

@@ -27,6 +27,7 @@ final class TwoPeople {
 
     private Replica open(String name, int id, int tick) {
         return Replica.builder(name)
+                .parts()
                 .id(ReplicaId.of(id))
                 .time(() -> Instant.ofEpochMilli(millis += tick))
                 .open();
@@ -61,8 +62,8 @@ final class TwoPeople {
         sync();
         var stable = ann.version().meet(bob.version());
         Stability stability = Stability.of(stable, stable, id -> false);
-        ann.compact(stability);
-        bob.compact(stability);
+        ann.parts().compact(stability);
+        bob.parts().compact(stability);
     }
 
     boolean oneIn(int cases) {

@@ -72,9 +72,9 @@ class WrittenValuesTest {
             return changed;
         };
         ObjIntConsumer<ReplicatedDocument> cart =
-                (it, n) -> it.update(Cart.class, old -> new Cart(toggled.apply(old.items, n)));
+                (it, n) -> it.updateOrCreate(Cart.class, old -> new Cart(toggled.apply(old.items, n)));
         ObjIntConsumer<ReplicatedDocument> notes =
-                (it, n) -> it.update(Notes.class, old -> new Notes(toggled.apply(old.items, n)));
+                (it, n) -> it.updateOrCreate(Notes.class, old -> new Notes(toggled.apply(old.items, n)));
         whatWasWrittenAndNotRemoved_isThere(new Holder<>(
                 "cart",
                 Holders.inRecord(),
@@ -134,6 +134,7 @@ class WrittenValuesTest {
 
         private Replica open(int person) {
             Replica replica = Replica.builder("person-" + person)
+                    .parts()
                     .id(ReplicaId.of(person + 1))
                     .type(holder.placement().type())
                     .storage(storages[person])

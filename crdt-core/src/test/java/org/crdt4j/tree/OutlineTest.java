@@ -37,6 +37,7 @@ final class OutlineTest {
 
     private Replica open(int number, InMemoryStorage place) {
         return Replica.builder("user " + number)
+                .parts()
                 .id(ReplicaId.of(number))
                 .time(() -> Instant.ofEpochMilli(now))
                 .storage(place)

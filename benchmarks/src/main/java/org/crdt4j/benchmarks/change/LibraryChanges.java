@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -48,7 +49,7 @@ public final class LibraryChanges implements Changes {
 
     private static Replica open(int number) {
         return Replica.builder("replica-" + number)
-                .id(ReplicaId.of(number))
+                .random(new Random(number))
                 .listenerExecutor(Runnable::run)
                 .open();
     }
@@ -272,9 +273,9 @@ public final class LibraryChanges implements Changes {
     public long bytesForNewcomer(int orders, boolean inTransactions) {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
         Replica shop =
-                Replica.builder("shop").id(ReplicaId.of(1)).time(now::get).open();
+                Replica.builder("shop").random(new Random(1)).time(now::get).open();
         Replica newcomer =
-                Replica.builder("new").id(ReplicaId.of(2)).time(now::get).open();
+                Replica.builder("new").random(new Random(2)).time(now::get).open();
         // Once a deleted object has been dropped, a newcomer is served by a scan of all objects.
         shop.set("offers").add("tea");
         shop.set("offers").delete();

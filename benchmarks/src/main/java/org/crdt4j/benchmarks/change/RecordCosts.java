@@ -39,7 +39,7 @@ record RecordCosts(long edit, long read) {
             plan.write(new Plan(IntStream.range(0, items)
                     .mapToObj(id -> new Task(id, "Task " + id, 0))
                     .toList()));
-            IntConsumer edit = round -> plan.update(Plan.class, it -> it.ticked(round % items));
+            IntConsumer edit = round -> plan.updateOrCreate(Plan.class, it -> it.ticked(round % items));
             return new RecordCosts(median(round -> {}, edit), median(edit, round -> plan.read(Plan.class)));
         }
     }

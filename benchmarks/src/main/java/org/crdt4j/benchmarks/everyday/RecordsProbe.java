@@ -56,7 +56,7 @@ public final class RecordsProbe {
                     "DOCUMENT",
                     documents,
                     key -> documents.document(key).write(Item.first()),
-                    key -> documents.document(key).update(Item.class, Item::dearer));
+                    key -> documents.document(key).updateOrCreate(Item.class, Item::dearer));
             ReplicatedMap<String, Item> map = values.map("items");
             probe.add(
                     "OURS",

@@ -39,6 +39,7 @@ final class BareClient implements SocketSession {
         secret[0] = (byte) side;
         DeviceKey key = new DeviceKey(secret);
         replica = Replica.builder("device")
+                .parts()
                 .id(key.identity(space, space.hashCode()))
                 .open();
         connection = network.connect("ann", this).join();

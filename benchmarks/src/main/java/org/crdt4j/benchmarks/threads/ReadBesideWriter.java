@@ -52,7 +52,7 @@ public class ReadBesideWriter {
     public Other other = Other.NOTHING;
 
     private final Replica replica =
-            Replica.builder("reader").id(ReplicaId.of(1)).open();
+            Replica.builder("reader").parts().id(ReplicaId.of(1)).open();
     private final ReplicatedSet<Integer> set = replica.set("set");
     private final ReplicatedCounter counter = replica.counter("counter");
     private final Set<Integer> plain = ConcurrentHashMap.newKeySet();
@@ -98,7 +98,7 @@ public class ReadBesideWriter {
     }
 
     private static List<byte[]> largeSet() {
-        Replica peer = Replica.builder("peer").id(ReplicaId.of(2)).open();
+        Replica peer = Replica.builder("peer").parts().id(ReplicaId.of(2)).open();
         ReplicatedSet<Integer> large = peer.set("large");
         for (int element = 0; element < LARGE; element++) {
             large.add(element);

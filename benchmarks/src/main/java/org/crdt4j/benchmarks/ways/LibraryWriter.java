@@ -104,7 +104,7 @@ public final class LibraryWriter implements Writer {
     private void keepUp(Replica replica) {
         writesOfNode++;
         if (writesOfNode % (WRITES_IN_A_SECOND / 10) == 0) {
-            replica.tick();
+            replica.parts().tick();
         }
         if (writesOfNode % WRITES_IN_A_SECOND == 0) {
             replica.digest();

@@ -23,6 +23,7 @@ import org.crdt4j.net.storage.Durability;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Storage;
@@ -162,8 +163,7 @@ final class Node implements Site {
 
     /* The time jumps by a step, so a report that is on its way then looks like that of a wrong clock until the next one has come. */
     private boolean knowsItsClock() {
-        ClockWitness witness =
-                replica.object("clock", MultiValueRegister.type()).clockWitness();
+        ClockWitness witness = HandleInternals.clockWitness(replica.object("clock", MultiValueRegister.type()));
         long minute = Duration.ofMinutes(1).toMillis();
         long now = now().toEpochMilli();
         return Math.abs(witness.error(minute) - error.get().toMillis()) < minute

@@ -69,10 +69,10 @@ final class ReplicaSizeTest {
         assertAtMost(6_600, () -> {
             Replica loaded = open(0);
             assertEquals(log.size(), loaded.receiveAll(log).size());
-            loaded.onLocalEvent(event -> {});
-            assertTrue(loaded.succession().resume(writer.id(), 1));
+            loaded.parts().onLocalEvent(event -> {});
+            assertTrue(loaded.parts().succession().resume(writer.id(), 1));
             loaded.digest();
-            loaded.trim();
+            loaded.parts().trim();
             return loaded;
         });
     }
@@ -81,7 +81,7 @@ final class ReplicaSizeTest {
     void busyCounter() {
         assertAtMost(23_750, () -> {
             Replica busy = open(16 << 10);
-            busy.onLocalEvent(event -> {});
+            busy.parts().onLocalEvent(event -> {});
             for (int count = 0; count < 5_000; count++) {
                 busy.counter("visits").increment();
             }

@@ -32,6 +32,7 @@ final class DeletedNamesTest {
 
     private static Replica open(Storage storage) {
         return Replica.builder("eu")
+                .parts()
                 .id(ReplicaId.of(1))
                 .storage(storage)
                 .retention(Duration.ZERO)

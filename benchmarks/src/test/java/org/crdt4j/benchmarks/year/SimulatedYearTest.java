@@ -142,8 +142,8 @@ final class SimulatedYearTest {
         Replica pod = open("pod", Storage.none());
         List<Replica> withPod = new ArrayList<>(present);
         withPod.add(pod);
-        pod.tick();
-        talk(pod, eu, pod.capabilities());
+        pod.parts().tick();
+        talk(pod, eu, pod.parts().capabilities());
         talk(pod, eu, pod.digest());
         pod.counter("requests").increment();
         eu.operations("draft/" + day, OpText.type()).update(text -> text.insert(0, "lorem ipsum"));
@@ -159,7 +159,7 @@ final class SimulatedYearTest {
             millis.addAndGet(
                     Duration.ofDays(1).dividedBy(ROUNDS_A_DAY).minusMinutes(1).toMillis());
             if (round == 0) {
-                eu.succession().retireAbsent(pod.id());
+                eu.parts().succession().retireAbsent(pod.id());
             }
         }
     }
@@ -168,7 +168,7 @@ final class SimulatedYearTest {
     private static void compare(List<Replica> replicas) {
         Replica first = replicas.get(0);
         List<Replica> others = replicas.subList(1, replicas.size());
-        replicas.forEach(Replica::tick);
+        replicas.forEach(each -> each.parts().tick());
         others.forEach(other -> talk(other, first, other.digest()));
         others.forEach(other -> talk(first, other, first.digest()));
         others.forEach(other -> other.compaction().report().ifPresent(report -> talk(other, first, report)));

@@ -17,7 +17,7 @@ import org.crdt4j.codec.Codec
 import org.crdt4j.kotlin.editAndSync
 import org.crdt4j.kotlin.register
 import org.crdt4j.kotlin.snapshots
-import org.crdt4j.kotlin.update
+import org.crdt4j.kotlin.updateOrCreate
 import org.crdt4j.kotlin.write
 import org.crdt4j.spaces.Spaces
 import org.crdt4j.spaces.store.MemoryStore
@@ -48,7 +48,7 @@ object KotlinMain {
             space.editAndSync {
                 items.add(Item("bread"))
                 document("address").write(Address(city = "York"))
-                document("ride").update<Ride> { it.next() }
+                document("ride").updateOrCreate<Ride> { it.next() }
                 printUpgrade(this)
             }
         }

@@ -12,7 +12,7 @@ import kotlin.system.exitProcess
 import org.crdt4j.android.AppSpaces
 import org.crdt4j.android.OkHttpNetwork
 import org.crdt4j.codec.Codec
-import org.crdt4j.kotlin.update
+import org.crdt4j.kotlin.updateOrCreate
 import org.crdt4j.kotlin.write
 import org.crdt4j.spaces.Spaces
 import org.crdt4j.spaces.store.MemoryStore
@@ -51,7 +51,7 @@ object ShrunkMain {
             println(items.snapshot())
             items.add(Item("bread"))
             space.document("address").write(Address(city = "York"))
-            space.document("ride").update<Ride> { it.next() }
+            space.document("ride").updateOrCreate<Ride> { it.next() }
             printUpgrade(space)
         }
         app.sendAll(Duration.ofMinutes(3)).get()

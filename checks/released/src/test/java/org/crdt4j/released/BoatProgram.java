@@ -34,8 +34,7 @@ public final class BoatProgram implements AnyBoat {
     @Override
     public void open(int id) {
         replica.close();
-        replica = Replica.builder("boat-" + id)
-                .id(ReplicaId.of(id))
+        replica = AnyRelease.withId(Replica.builder("boat-" + id), ReplicaId.of(id))
                 .time(() -> Instant.ofEpochSecond(1))
                 .open();
     }

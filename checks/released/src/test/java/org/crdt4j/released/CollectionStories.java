@@ -150,7 +150,7 @@ public final class CollectionStories implements Stories {
         for (int step = 0; step < 3; step++) {
             cluster.pass(Duration.ofMinutes(7), ann, bob, cyd);
             if (expires) {
-                cyd.expiringMap("online").expire();
+                AnyRelease.expire(cyd.expiringMap("online"));
             }
             seen.add(cyd.expiringMap("online").snapshot());
             seen.add(step == 0 && ann.expiringMap("online").renew("ann"));
@@ -177,8 +177,8 @@ public final class CollectionStories implements Stories {
     }
 
     private String everyType() {
-        Replica eu = cluster.open(EveryType.replica("eu").id(new ReplicaId(5, 0)));
-        Replica us = cluster.open(EveryType.replica("us").id(new ReplicaId(6, 0)));
+        Replica eu = cluster.open(AnyRelease.withId(EveryType.replica("eu"), new ReplicaId(5, 0)));
+        Replica us = cluster.open(AnyRelease.withId(EveryType.replica("us"), new ReplicaId(6, 0)));
         EveryType.change(eu, "eu");
         EveryType.change(us, "us");
         cluster.pass(A_WHILE, eu, us);

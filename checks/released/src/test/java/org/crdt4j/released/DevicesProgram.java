@@ -62,12 +62,14 @@ final class DevicesProgram {
             space.map("phones").put("bob", "222");
             space.map("phones").remove("office");
             space.text("notes").replace(0, 3, "Our");
-            space.document("job/1").update(Job.class, job -> new Job("New roof", job.price(), List.of(NAILS, TILES)));
+            AnyRelease.updateOrCreate(
+                    space.document("job/1"), Job.class, job -> new Job("New roof", job.price(), List.of(NAILS, TILES)));
         }
         try (Spaces ann = app.offline("ann")) {
             Space space = ann.space("unsent");
             List<Line> lines = List.of(new Line("b", "nails", 250), new Line("c", "glue", 1));
-            space.document("job/1").update(Job.class, job -> new Job(job.title(), job.price(), lines));
+            AnyRelease.updateOrCreate(
+                    space.document("job/1"), Job.class, job -> new Job(job.title(), job.price(), lines));
             space.update(all -> {
                 all.counter("visits").increment(2);
                 all.counterMap("stock").increment("glue", -1);

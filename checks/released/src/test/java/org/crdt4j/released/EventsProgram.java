@@ -51,8 +51,7 @@ final class EventsProgram {
 
     /** An unpacked directory is a copy, so it needs a later incarnation than 0. The leases name the replica without that. */
     Replica open(String name, int incarnation) {
-        return Replica.builder(name)
-                .id(new ReplicaId(name.equals(HOLDER) ? 1 : 2, incarnation))
+        return AnyRelease.withId(Replica.builder(name), new ReplicaId(name.equals(HOLDER) ? 1 : 2, incarnation))
                 .codec(Codec.builder().register(Position.class, 100).build())
                 .time(() -> now)
                 .ticker(() -> 0)

@@ -133,7 +133,10 @@ public final class FirmProgram implements AnyFirm {
     }
 
     private <R extends Record> void update(String name, Class<R> type, Map<String, Object> changes) {
-        store(name, document -> document.update(type, it -> type.cast(FirmRecords.changed(it, changes))));
+        store(
+                name,
+                document ->
+                        AnyRelease.updateOrCreate(document, type, it -> type.cast(FirmRecords.changed(it, changes))));
     }
 
     @Override

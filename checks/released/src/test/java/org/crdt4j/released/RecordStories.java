@@ -62,10 +62,12 @@ public final class RecordStories implements Stories {
     record Tags(Set<Tag> tags) {}
 
     private final Codec codec = Codec.builder().register(Tag.class, 100).build();
-    private final Replica ann =
-            Replica.builder("ann").id(ReplicaId.of(1)).codec(codec).open();
-    private final Replica bob =
-            Replica.builder("bob").id(ReplicaId.of(2)).codec(codec).open();
+    private final Replica ann = AnyRelease.withId(Replica.builder("ann"), ReplicaId.of(1))
+            .codec(codec)
+            .open();
+    private final Replica bob = AnyRelease.withId(Replica.builder("bob"), ReplicaId.of(2))
+            .codec(codec)
+            .open();
     private final ReplicatedDocument document = ann.document("doc");
 
     @Override

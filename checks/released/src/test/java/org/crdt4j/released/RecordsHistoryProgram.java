@@ -71,8 +71,7 @@ public final class RecordsHistoryProgram implements AnyRecords {
         replicas.forEach(Replica::close);
         replicas.clear();
         for (int id = 1; id <= 3; id++) {
-            replicas.add(Replica.builder("replica-" + id)
-                    .id(ReplicaId.of(id))
+            replicas.add(AnyRelease.withId(Replica.builder("replica-" + id), ReplicaId.of(id))
                     .time(() -> Instant.ofEpochSecond(seconds))
                     .ticker(() -> seconds * 1_000_000_000L)
                     .open());
@@ -140,14 +139,14 @@ public final class RecordsHistoryProgram implements AnyRecords {
             ReplicatedDocument document, Class<R> type, String action, List<String> path, int number) {
         Consumer<UnaryOperator<@Nullable Object>> update = change -> {
             if (document.find(type).isPresent()) {
-                document.update(type, old -> type.cast(changed(old, path, change)));
+                AnyRelease.updateOrCreate(document, type, old -> type.cast(changed(old, path, change)));
             }
         };
         switch (action) {
             case "WRITE" -> document.write(created(model, "", number));
             case "WRITE_BACK" -> document.find(type).ifPresent(document::write);
             case "DELETE" -> document.delete();
-            case "KEEP" -> document.update(type, old -> old);
+            case "KEEP" -> AnyRelease.updateOrCreate(document, type, old -> old);
             case "PUT" -> update.accept(old -> created(path.get(0), path.get(path.size() - 1), number));
             case "REMOVE" -> update.accept(old -> null);
             case "EDIT" -> update.accept(old -> edited(old, number));

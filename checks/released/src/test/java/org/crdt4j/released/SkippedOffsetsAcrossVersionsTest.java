@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.crdt4j.house.Scale;
+import org.crdt4j.replica.HandleInternals;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,12 +40,12 @@ final class SkippedOffsetsAcrossVersionsTest {
             reader.replica.onPush(pushes::add);
             for (int sales = 1; sales <= 30; sales++) {
                 long offset = next + random.nextInt(random.nextInt(8) == 0 ? 9_000 : 3);
-                reader.sold()
-                        .acceptRange(
-                                CountsProgram.SALES,
-                                next,
-                                offset + 2,
-                                Map.of(offset, counts -> counts.increment("tea")));
+                HandleInternals.acceptRange(
+                        reader.sold(),
+                        CountsProgram.SALES,
+                        next,
+                        offset + 2,
+                        Map.of(offset, counts -> counts.increment("tea")));
                 next = offset + 2;
                 if (sales % 10 == 0) {
                     Collections.shuffle(pushes, random);

@@ -29,23 +29,22 @@ final class StoredHandoverTest {
                 Replica second = open(3)) {
             keeper.counter("requests").increment();
             first.boundedCounter("seats").increment(10);
-            first.succession().leave(keeper.id());
+            first.parts().succession().leave(keeper.id());
             send(first, keeper);
-            keeper.succession().passOn(second.id());
+            keeper.parts().succession().passOn(second.id());
             send(keeper, second);
             second.boundedCounter("seats").decrement(1);
-            second.succession().leave(keeper.id());
+            second.parts().succession().leave(keeper.id());
             send(second, keeper);
             keeper.boundedCounter("seats").requestRights(3, Duration.ZERO);
             keeper.boundedCounter("seats").decrement(3);
-            keeper.succession().passOn(ReplicaId.of(SUCCESSOR));
+            keeper.parts().succession().passOn(ReplicaId.of(SUCCESSOR));
             keeper.exportTo(Path.of(arguments[0]));
         }
     }
 
     private static Replica open(long id) {
-        return Replica.builder("pod")
-                .id(ReplicaId.of(id))
+        return AnyRelease.withId(Replica.builder("pod"), ReplicaId.of(id))
                 .time(() -> Instant.parse("2020-01-01T00:00:00Z"))
                 .ticker(() -> 0)
                 .open();

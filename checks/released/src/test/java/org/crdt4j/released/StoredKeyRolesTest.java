@@ -44,8 +44,8 @@ final class StoredKeyRolesTest {
             }
             editor.deltasSince(remover.version()).forEach(remover::receive);
             for (String name : names) {
-                editor.document("member/" + name).update(Member.class, member -> MEMBER);
-                editor.document("seat/" + name).update(Seat.class, seat -> SEAT);
+                AnyRelease.updateOrCreate(editor.document("member/" + name), Member.class, member -> MEMBER);
+                AnyRelease.updateOrCreate(editor.document("seat/" + name), Seat.class, seat -> SEAT);
             }
             remover.document("member/deleted").delete();
             remover.document("seat/deleted").delete();

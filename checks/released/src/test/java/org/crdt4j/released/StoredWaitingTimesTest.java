@@ -40,18 +40,18 @@ final class StoredWaitingTimesTest {
 
     /* The first identity is retired at minute 60, when the second becomes unused. */
     private void writeIdentities(Path file) {
-        try (Replica keeper = builder().id(ReplicaId.of(3)).open()) {
+        try (Replica keeper = AnyRelease.withId(builder(), ReplicaId.of(3)).open()) {
             keeper.counter("requests").increment();
             for (ReplicaId id : new ReplicaId[] {RETIRED, UNUSED}) {
-                try (Replica pod = builder().id(id).open()) {
+                try (Replica pod = AnyRelease.withId(builder(), id).open()) {
                     pod.boundedCounter("seats").increment(5);
-                    pod.succession().leave(keeper.id());
+                    pod.parts().succession().leave(keeper.id());
                     send(pod, keeper);
                 }
-                keeper.succession().retireUnused(HOUR);
+                keeper.parts().succession().retireUnused(HOUR);
                 minute = 60;
             }
-            keeper.succession().leave(HEIR);
+            keeper.parts().succession().leave(HEIR);
             keeper.exportTo(file);
         }
     }
@@ -61,16 +61,16 @@ final class StoredWaitingTimesTest {
         Recordings.unzip("0.7.0-waiting.zip", directory);
         minute = 119;
         try (Replica peer = builder().open();
-                Replica heir = builder().id(HEIR).open()) {
+                Replica heir = AnyRelease.withId(builder(), HEIR).open()) {
             peer.importFrom(directory.resolve("identities.bin"));
             heir.counter("requests").increment();
             send(peer, heir);
-            heir.succession().retireUnused(HOUR);
+            heir.parts().succession().retireUnused(HOUR);
             assertFalse(heir.version().origins().contains(RETIRED));
             assertTrue(heir.version().origins().contains(UNUSED));
 
             minute = 120;
-            heir.succession().retireUnused(HOUR);
+            heir.parts().succession().retireUnused(HOUR);
             assertFalse(heir.version().origins().contains(UNUSED));
             assertTrue(heir.boundedCounter("seats").requestRights(10, Duration.ZERO));
         }

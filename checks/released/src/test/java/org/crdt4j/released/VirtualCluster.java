@@ -30,8 +30,7 @@ final class VirtualCluster {
     }
 
     ReplicaBuilder builder(long id) {
-        return Replica.builder("replica " + id)
-                .id(new ReplicaId(id, 0))
+        return AnyRelease.withId(Replica.builder("replica " + id), new ReplicaId(id, 0))
                 .random(new SplittableRandom(id))
                 .time(this::now)
                 .ticker(() -> Duration.between(START, now).toNanos());

@@ -22,7 +22,7 @@ final class Replicas {
     private Replicas() {}
 
     static Replica open(long number) {
-        ReplicaBuilder builder = Replica.builder("replica-" + number).id(ReplicaId.of(number));
+        ReplicaBuilder builder = Replica.builder("replica-" + number).parts().id(ReplicaId.of(number));
         if (Boolean.getBoolean(KEEPS_PUBLISHED)) {
             keepPublished(builder);
         }

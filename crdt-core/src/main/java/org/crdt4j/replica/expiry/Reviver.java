@@ -11,6 +11,7 @@ import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.CausalInternals;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.map.MultiMap;
 import org.crdt4j.replica.listen.Listeners;
@@ -74,7 +75,7 @@ final class Reviver {
 
         /* If the concurrent change is gone too, the application has seen it and has deleted the object. */
         boolean isConcurrent = verdict.isConcurrent();
-        boolean restores = isConcurrent && !(entry.hold(CausalCrdt::hasNoContent) && verdict.lacksMore(present));
+        boolean restores = isConcurrent && !(entry.hold(CausalInternals::hasNoContent) && verdict.lacksMore(present));
         Supplier<Revival> revivals = () -> verdict.revival(entry.clock().vector(), restores);
 
         /* The notes are written first, and list the dots of the change. Trial runs find how many notes there are, and then those dots. */
@@ -92,7 +93,7 @@ final class Reviver {
         ExpiryLog.Entries notes = log.revival(entry.name(), type, trial.made(), changes ? lastNote + 1 : lastNote);
         commit(entry, notes, live -> {
             listeners.changesAreLocal(false); // an editor has not made these changes, and has to show them
-            live.revive(earlier, revivals.get());
+            CausalInternals.revive(live, earlier, revivals.get());
         });
     }
 

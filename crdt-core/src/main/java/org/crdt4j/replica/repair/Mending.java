@@ -8,6 +8,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.CausalInternals;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.op.OperationObject;
@@ -98,7 +99,7 @@ public final class Mending implements Upkeep {
         }
         updates.update(entry, crdt -> {
             listeners.changesAreLocal(false); // an editor has not made these changes, and has to show them
-            ((CausalCrdt<?, ?>) crdt).mend(this::isOwn);
+            CausalInternals.mend(((CausalCrdt<?, ?>) crdt), this::isOwn);
         });
     }
 

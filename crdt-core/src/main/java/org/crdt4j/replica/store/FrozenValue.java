@@ -8,6 +8,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.CausalInternals;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.replica.types.TypeRow;
 import org.crdt4j.replica.types.TypeRows;
@@ -32,7 +33,10 @@ public record FrozenValue(
 
     /** Like {@link #of(ObjectEntry, ReplicaState)}, for the value that an audit compares. */
     public static FrozenValue forAudit(ObjectEntry<?, ?, ?> entry, ReplicaState state) {
-        return of(entry, state, live -> live instanceof CausalCrdt<?, ?> causal ? causal.auditedValue() : live.value());
+        return of(
+                entry,
+                state,
+                live -> live instanceof CausalCrdt<?, ?> causal ? CausalInternals.auditedValue(causal) : live.value());
     }
 
     private static FrozenValue of(ObjectEntry<?, ?, ?> entry, ReplicaState state, Function<Crdt<?, ?>, Object> read) {

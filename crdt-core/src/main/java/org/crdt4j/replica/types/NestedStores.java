@@ -11,7 +11,7 @@ import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.document.FieldStore;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 
 /** Walks through the stores that hold other stores: maps, the keys of maps of objects, and the fields of documents. */
 public final class NestedStores {
@@ -19,7 +19,7 @@ public final class NestedStores {
 
     /** Returns the store of the object under a key or in a field, without the dots that keep the key present. Any other store is its own content. */
     public static DotStore<?> contentOf(DotStore<?> store) {
-        DotStore<?> child = store instanceof KeyStore<?> key ? key.child() : store;
+        DotStore<?> child = store instanceof KeyedStore<?> key ? key.child() : store;
         return child instanceof FieldStore field ? field.content() : child;
     }
 
@@ -36,8 +36,8 @@ public final class NestedStores {
     /** Calls a function for each store of a delta that the object has too, and puts its results in their places. */
     @SuppressWarnings({"unchecked", "rawtypes"}) // both stores, and what is found for them, are of one kind
     public static DotStore<?> collect(DotStore<?> own, DotStore<?> whole, BinaryOperator<DotStore<?>> finder) {
-        if (own instanceof KeyStore<?> key) {
-            return new KeyStore(DotSet.empty(), collect(key.child(), ((KeyStore<?>) whole).child(), finder));
+        if (own instanceof KeyedStore<?> key) {
+            return new KeyedStore(DotSet.empty(), collect(key.child(), ((KeyedStore<?>) whole).child(), finder));
         } else if (own instanceof FieldStore field) {
             return new FieldStore(field.kind(), collect(field.content(), ((FieldStore) whole).content(), finder));
         }

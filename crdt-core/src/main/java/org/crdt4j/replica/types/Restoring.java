@@ -16,7 +16,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Restorable;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.DocumentInternals;
-import org.crdt4j.document.Field;
+import org.crdt4j.document.FieldName;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.map.MultiMap;
@@ -163,7 +163,7 @@ public final class Restoring {
     static void fields(Document document, Document earlier) {
         DocumentInternals.keepOnlyFieldsOf(document, earlier);
         DocumentInternals.restoreMarkOf(document, earlier);
-        for (Field field : sorted(earlier.keys().stream())) {
+        for (FieldName field : sorted(earlier.keys().stream())) {
             Crdt<?, ?> then = earlier.field(field).orElseThrow();
             if (!Contents.areSame(document.field(field).map(Crdt::value), Optional.of(then.value()))
                     || !DocumentInternals.hasRemaindersOf(document, earlier, field)) {

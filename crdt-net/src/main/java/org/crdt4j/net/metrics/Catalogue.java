@@ -273,7 +273,7 @@ final class Catalogue {
     private static void bindAhead(GossipNode node, CrdtMetrics metrics) {
         PeerMeters ahead = new PeerMeters(
                 metrics,
-                node.replica()::writersAhead,
+                node.replica().parts()::writersAhead,
                 id -> new Meter(
                         "crdt4j.replica.times.lead",
                         GAUGE,

@@ -19,7 +19,7 @@ final class Remedies {
             case WRONG_IDENTITY ->
                 ". Give each replica a certificate with its name, or set sharedCertificate on all nodes";
             case DUPLICATE_REPLICA ->
-                ". Two running nodes have the same replica ID. Stop one, and start it with an empty directory and without id(...)";
+                ". Two running nodes have the same replica ID. Stop one, and start it with an empty directory";
             case TOO_LARGE -> ". Give all nodes a messageBytes that is at least the maxMessageBytes of their codecs";
             default -> "";
         };

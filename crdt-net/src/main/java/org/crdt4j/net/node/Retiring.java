@@ -26,12 +26,12 @@ final class Retiring {
             throw new IllegalStateException(
                     gone + " is present: stop it first, or wait until members() lists it as dead");
         }
-        ReplicaId holder = replica.succession().holderOf(gone);
+        ReplicaId holder = replica.parts().succession().holderOf(gone);
         if (members.stream().noneMatch(member -> member.id().equals(gone))
                 && members.stream()
                         .anyMatch(member ->
                                 member.id().equals(holder) && member.state().isPresent())
-                && replica.succession().isUsedBy(gone, holder)) {
+                && replica.parts().succession().isUsedBy(gone, holder)) {
             throw new IllegalStateException(gone + " is the identity of the member " + holder
                     + ", which is present: stop it first, or wait until members() lists it as dead");
         }

@@ -53,7 +53,8 @@ public final class PushTarget {
     static List<byte[]> seeds() {
         List<byte[]> pushes = new ArrayList<>();
         for (long id = 7; id <= 8; id++) {
-            try (Replica replica = Replica.builder("seed").id(ReplicaId.of(id)).open()) {
+            try (Replica replica =
+                    Replica.builder("seed").parts().id(ReplicaId.of(id)).open()) {
                 replica.onPush(pushes::add);
                 replica.counter("sold").increment();
                 replica.counter("sold").increment();

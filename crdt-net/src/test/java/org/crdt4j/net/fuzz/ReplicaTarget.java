@@ -47,6 +47,7 @@ public final class ReplicaTarget {
 
     private static Replica replica(String name, long id) {
         return Replica.builder(name)
+                .parts()
                 .id(ReplicaId.of(id))
                 .time(() -> Instant.ofEpochSecond(1_700_000_000))
                 .ticker(() -> 0)

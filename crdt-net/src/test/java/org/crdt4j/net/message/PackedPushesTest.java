@@ -34,7 +34,7 @@ final class PackedPushesTest {
     private final PushPacker packer = new PushPacker(SENDER);
 
     private Replica replica(ReplicaId id) {
-        Replica replica = Replica.builder("replica").id(id).open();
+        Replica replica = Replica.builder("replica").parts().id(id).open();
         replica.onPush(pushes::add);
         return replica;
     }
@@ -74,11 +74,14 @@ final class PackedPushesTest {
     @Test
     void tagOfAReopenedStorage_isSentOnceAFrame() throws RefusedException {
         InMemoryStorage disk = new InMemoryStorage();
-        Replica.builder("replica").id(SENDER).storage(disk).open().close();
+        Replica.builder("replica").parts().id(SENDER).storage(disk).open().close();
         List<Integer> lengths = new ArrayList<>();
         for (Storage storage : List.of(Storage.none(), disk)) {
-            Replica replica =
-                    Replica.builder("replica").id(SENDER).storage(storage).open();
+            Replica replica = Replica.builder("replica")
+                    .parts()
+                    .id(SENDER)
+                    .storage(storage)
+                    .open();
             replica.counter("sold").increment();
             replica.onPush(pushes::add);
             IntStream.range(0, 10).forEach(sale -> replica.counter("sold").increment());

@@ -110,7 +110,7 @@ final class ChangesAfterStopTest {
         shop.counter("sold").increment();
 
         assertEquals(0, old.unconfirmedAtClose());
-        assertEquals(next.hasData(), shop.succession().hasData());
+        assertEquals(next.hasData(), shop.parts().succession().hasData());
     }
 
     @Test

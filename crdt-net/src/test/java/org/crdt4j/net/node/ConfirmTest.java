@@ -123,15 +123,21 @@ final class ConfirmTest {
     void peerThatIsRefusedForAReusedId_confirmsNothing() {
         ReplicaId fixed = ReplicaId.of(7);
         GossipNode peer = start("peer", new InMemoryStorage());
-        GossipNode earlier = start(LiveNodes.patient(
-                Replica.builder("shop").id(fixed).storage(new InMemoryStorage()).open()));
+        GossipNode earlier = start(LiveNodes.patient(Replica.builder("shop")
+                .parts()
+                .id(fixed)
+                .storage(new InMemoryStorage())
+                .open()));
         earlier.confirm(1, LONG, () -> IntStream.range(0, 20).forEach(old -> order(earlier, "old " + old)))
                 .join();
         earlier.close();
         nodes.remove(earlier);
 
-        Replica onEmptyDisk =
-                Replica.builder("shop").id(fixed).storage(new InMemoryStorage()).open();
+        Replica onEmptyDisk = Replica.builder("shop")
+                .parts()
+                .id(fixed)
+                .storage(new InMemoryStorage())
+                .open();
         onEmptyDisk.set("orders").add("early");
         GossipNode later = start(LiveNodes.patient(onEmptyDisk).timers(LiveNodes.PATIENT.withClose(SHORT)));
         Await.until("the refusal", () -> later.stats().rejects(RejectReason.REFUSED_DATA) > 0);

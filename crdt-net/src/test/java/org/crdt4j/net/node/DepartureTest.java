@@ -24,7 +24,7 @@ final class DepartureTest {
     private final SimulatedNode<Participant.Real> first = join(1);
 
     private Participant.Real open(int port) {
-        var builder = Replica.builder("pod").id(ReplicaId.of(port)).random(new Random(port));
+        var builder = Replica.builder("pod").parts().id(ReplicaId.of(port)).random(new Random(port));
         return new Participant.Real((port == WITH_STORAGE ? builder.storage(disk) : builder).open());
     }
 
@@ -260,7 +260,7 @@ final class DepartureTest {
         write(first, 10);
         Replica job = open(3).replica();
         job.boundedCounter("seats").increment(10);
-        job.succession().handOver(first.replica.id());
+        job.parts().succession().handOver(first.replica.id());
         first.stop(false);
         assertTrue(cluster.runUntil(() -> first.hasHandedOverIdentity, Duration.ofSeconds(1)));
 

@@ -68,7 +68,8 @@ final class HostileDataTest extends LiveNodes {
     }
 
     private Replica replica(long id) {
-        Replica replica = Replica.builder("replica-" + id).id(ReplicaId.of(id)).open();
+        Replica replica =
+                Replica.builder("replica-" + id).parts().id(ReplicaId.of(id)).open();
         replicas.add(replica);
         return replica;
     }
@@ -193,7 +194,8 @@ final class HostileDataTest extends LiveNodes {
         Object deep = List.copyOf(nested);
         Codec lenient =
                 Codec.builder().limits(Limits.defaults().withMaxDepth(1_000)).build();
-        Replica attacker = Replica.builder("attacker").id(FORGED).codec(lenient).open();
+        Replica attacker =
+                Replica.builder("attacker").parts().id(FORGED).codec(lenient).open();
         refused(
                 RejectReason.LIMIT_EXCEEDED,
                 pushOf(attacker, replica -> replica.register("poison").assign(deep)));
@@ -220,7 +222,8 @@ final class HostileDataTest extends LiveNodes {
         Codec own = Codec.builder()
                 .register(Unknown.class, Codec.Builder.FIRST_ID + 77)
                 .build();
-        Replica attacker = Replica.builder("attacker").id(FORGED).codec(own).open();
+        Replica attacker =
+                Replica.builder("attacker").parts().id(FORGED).codec(own).open();
         send(pushOf(attacker, replica -> replica.set("poison").add(new Unknown(1))));
         assertTrue(victim.await(VersionVector.of(FORGED, 1), Duration.ofMinutes(2)), () -> "stats " + node.stats());
         assertEquals(Set.of("tags"), victim.names());
@@ -244,7 +247,7 @@ final class HostileDataTest extends LiveNodes {
 
     @Test
     void pushThatIsSentAgain_countsOnce() throws Exception {
-        Replica author = Replica.builder("author").id(FORGED).open();
+        Replica author = Replica.builder("author").parts().id(FORGED).open();
         byte[] push = pushOf(author, replica -> replica.counter("stock").increment(5));
         for (int i = 0; i < 100; i++) {
             send(push);

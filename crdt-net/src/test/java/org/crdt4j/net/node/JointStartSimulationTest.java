@@ -72,6 +72,7 @@ final class JointStartSimulationTest {
         SimulatedCluster<Participant.Real> cluster = new SimulatedCluster<>(
                 seed,
                 port -> new Participant.Real(Replica.builder("pod" + port)
+                        .parts()
                         .id(ReplicaId.of(port))
                         .time(() -> Instant.EPOCH)
                         .ticker(() -> 0)

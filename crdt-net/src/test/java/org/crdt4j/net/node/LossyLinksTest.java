@@ -22,6 +22,7 @@ final class LossyLinksTest {
         var cluster = new SimulatedCluster<>(
                 1,
                 port -> new Participant.Real(Replica.builder("shop-" + port)
+                        .parts()
                         .id(ReplicaId.of(port))
                         .time(() -> Instant.EPOCH)
                         .open()));

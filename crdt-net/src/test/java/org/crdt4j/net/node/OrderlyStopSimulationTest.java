@@ -58,6 +58,7 @@ final class OrderlyStopSimulationTest {
             var cluster = new SimulatedCluster<>(
                     seed,
                     port -> new Participant.Real(Replica.builder("pod")
+                            .parts()
                             .id(ReplicaId.of(port))
                             .random(new Random(port))
                             .open()));

@@ -71,7 +71,7 @@ final class PackedLinkTest extends LiveNodes {
 
     private byte[] packedIncrements(int count) {
         PushPacker packer = new PushPacker(PEER);
-        try (Replica other = Replica.builder("other").id(PEER).open()) {
+        try (Replica other = Replica.builder("other").parts().id(PEER).open()) {
             other.onPush(packer::add);
             for (int i = 0; i < count; i++) {
                 other.counter("sold").increment();

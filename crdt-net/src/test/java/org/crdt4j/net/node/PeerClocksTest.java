@@ -21,6 +21,7 @@ final class PeerClocksTest {
     private long elapsed;
     private final PeerClocks clocks = new PeerClocks(
             Replica.builder("eu")
+                    .parts()
                     .id(ReplicaId.of(1))
                     .time((InstantSource) () -> Instant.ofEpochMilli(START + elapsed))
                     .ticker(() -> TimeUnit.MILLISECONDS.toNanos(elapsed))

@@ -170,11 +170,11 @@ final class ReadinessTest {
         network.silent.clear();
         assertFalse(two.awaitData(A_WHILE), "a pod that refuses them may have data too");
         assertFalse(one.hasData());
-        assertFalse(one.replica().succession().hasData(), "as the server for editors asks");
+        assertFalse(one.replica().parts().succession().hasData(), "as the server for editors asks");
 
         old.links().healAll();
         assertGetData(one, two);
-        assertTrue(one.replica().succession().hasData());
+        assertTrue(one.replica().parts().succession().hasData());
         assertEquals(42, one.replica().counter("sold").value());
         assertEquals(42, two.replica().counter("sold").value());
     }

@@ -21,6 +21,7 @@ final class RefusedRowTest {
     private Participant.Real participant(int port) {
         Limits limits = port == 1 ? Limits.defaults() : Limits.defaults().withMaxValueBytes(BYTES / 2);
         return new Participant.Real(Replica.builder("site-" + port)
+                .parts()
                 .id(ReplicaId.of(port))
                 .time(() -> Instant.ofEpochMilli(EPOCH_MILLIS + cluster.now / 1_000_000))
                 .codec(Codec.builder().limits(limits).build())

@@ -48,7 +48,7 @@ final class ReplicaGossipTest {
     }
 
     private Replica replica(long id, String name) {
-        Replica replica = Replica.builder(name).id(ReplicaId.of(id)).open();
+        Replica replica = Replica.builder(name).parts().id(ReplicaId.of(id)).open();
         replicas.add(replica);
         replica.<String>set("tags").onChange(event -> changed());
         replica.counter("stock").onChange(event -> changed());

@@ -24,6 +24,7 @@ final class ReplicaSimulationTest {
         return new SimulatedCluster<>(
                 seed,
                 port -> new Participant.Real(Replica.builder("site-" + port)
+                        .parts()
                         .id(ReplicaId.of(port))
                         .time(() -> Instant.EPOCH)
                         .retention(Duration.ZERO)

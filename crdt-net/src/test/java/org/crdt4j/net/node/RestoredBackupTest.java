@@ -191,7 +191,7 @@ final class RestoredBackupTest {
         List<Replica> witnesses = new ArrayList<>();
         CountDownLatch merged = new CountDownLatch(2);
         for (String order : List.of("first", "second")) {
-            Replica twin = Replica.builder("us").id(ReplicaId.of(1)).open();
+            Replica twin = Replica.builder("us").parts().id(ReplicaId.of(1)).open();
             twin.set("orders").add(order);
             Replica witness = Replica.builder(order).open();
             twin.deltasSince(witness.version()).forEach(witness::receive);

@@ -23,6 +23,7 @@ final class RestrictedLinksTest {
         return new SimulatedCluster<>(
                 seed,
                 port -> new Participant.Real(Replica.builder("node" + port)
+                        .parts()
                         .id(ReplicaId.of(port))
                         .random(new Random(seed + port))
                         .open()));

@@ -79,7 +79,7 @@ final class SimulatedSite {
                 .ticker(() -> cluster.now)
                 .random(identities);
         if (disk.loadSnapshot().isEmpty()) {
-            builder.id(firstId);
+            builder.parts().id(firstId);
         }
         return (broken == null ? builder : broken.breakRules(builder)).open();
     }

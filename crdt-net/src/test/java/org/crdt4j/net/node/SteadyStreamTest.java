@@ -20,6 +20,7 @@ final class SteadyStreamTest {
     private final SimulatedCluster<Participant.Real> cluster = new SimulatedCluster<>(
             1,
             port -> new Participant.Real(Replica.builder("pod")
+                    .parts()
                     .id(ReplicaId.of(port))
                     .random(new Random(port))
                     .open()));

@@ -104,6 +104,7 @@ final class StopSchedule {
 
     private Participant.Real open(int port) {
         ReplicaBuilder builder = Replica.builder("pod-" + port)
+                .parts()
                 .id(ReplicaId.of(port))
                 .time(() -> epoch.plusMillis(cluster.now / 1_000_000))
                 .ticker(() -> cluster.now)

@@ -92,13 +92,13 @@ final class StoppingLinkTest extends LiveNodes {
         replica.counter("sold").increment();
         Replica job = Replica.builder("job").open();
         job.counter("sold").increment();
-        job.succession().handOver(replica.id());
+        job.parts().succession().handOver(replica.id());
         job.deltasSince(replica.version()).forEach(replica::receive);
         CompletableFuture<Boolean> keepsTheIdentity = new CompletableFuture<>();
         GossipNode node = start(builder(Participant.of(replica)).listener(new NodeListener() {
             @Override
             public void unlinked(ReplicaId peer, String name) { // the same thread has made any offer before
-                keepsTheIdentity.complete(replica.succession().needsHeir(false));
+                keepsTheIdentity.complete(replica.parts().succession().needsHeir(false));
             }
         }));
 

@@ -77,6 +77,7 @@ final class StopsDuringFaultsSimulationTest {
 
         private Participant.Real open(int port) {
             return new Participant.Real(Replica.builder("pod-" + port)
+                    .parts()
                     .id(ReplicaId.of(port))
                     .time(() -> Instant.ofEpochMilli(1_700_000_000_000L + cluster.now / 1_000_000))
                     .ticker(() -> cluster.now)

@@ -18,7 +18,7 @@ abstract class WatchedReplica implements Participant {
     private final Participant participant;
 
     WatchedReplica(int port) {
-        replica = Replica.builder("site-" + port).id(ReplicaId.of(port)).open();
+        replica = Replica.builder("site-" + port).parts().id(ReplicaId.of(port)).open();
         participant = Participant.of(replica);
     }
 

@@ -26,6 +26,7 @@ import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.CapturedLog;
 import org.junit.jupiter.api.Tag;
@@ -117,7 +118,7 @@ final class WrongClocksTest extends LiveNodes {
 
     private void upkeep(GossipNode node) {
         Instant complete = node.completeAsOf(names, TIMEOUT);
-        assertEquals(node.replica().wallTime(), complete);
+        assertEquals(node.replica().parts().wallTime(), complete);
         cases(node.replica()).rejectOverdue(DAY, complete);
         stock(node.replica()).upkeep(complete, (key, order) -> {});
         dropOld(node.replica());
@@ -259,15 +260,14 @@ final class WrongClocksTest extends LiveNodes {
     void completeAsOf_doesNotFollowAJump_whileNoPeerTellsItsTime() {
         GossipNode eu = node("eu");
         GossipNode us = node("us", eu);
-        ClockWitness witness =
-                us.replica().object("any", MultiValueRegister.type()).clockWitness();
+        ClockWitness witness = HandleInternals.clockWitness(us.replica().object("any", MultiValueRegister.type()));
         do {
             assertEquals(START, us.completeAsOf(names, TIMEOUT));
         } while (witness.confirmed(START.toEpochMilli()) == 0);
-        us.replica().witnessClockBy(ClockWitness.NONE); // no report reaches the node's witness
+        us.replica().parts().witnessClockBy(ClockWitness.NONE); // no report reaches the node's witness
         errors.put("us", YEAR);
         assertEquals(START, us.completeAsOf(names, Duration.ofMillis(200)));
-        us.replica().witnessClockBy(witness);
+        us.replica().parts().witnessClockBy(witness);
         assertEquals(START.plus(YEAR), us.completeAsOf(names, TIMEOUT));
     }
 

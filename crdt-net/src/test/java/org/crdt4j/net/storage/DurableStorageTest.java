@@ -458,11 +458,13 @@ final class DurableStorageTest {
                 IllegalArgumentException.class,
                 () -> Replica.builder("eu")
                         .storage(DurableStorage.open(copied))
+                        .parts()
                         .id(id)
                         .open());
         assertTrue(refusal.getMessage().contains("copy"), refusal::getMessage);
         try (Replica replica = Replica.builder("eu")
                 .storage(DurableStorage.open(copied))
+                .parts()
                 .id(id.nextIncarnation())
                 .open()) {
             assertEquals(id.nextIncarnation(), replica.id(), "whoever says so knows that it is the only copy");

@@ -72,7 +72,7 @@ final class MishandledDirectoryTest {
                     "the process is a zombie",
                     () -> Files.readString(status).matches("(?s).*State:\tZ.*Threads:\t1\n.*"));
             try (Replica replica = open()) {
-                assertTrue(replica.isOpen());
+                assertTrue(replica.parts().isOpen());
             }
         } finally {
             parent.destroyForcibly();

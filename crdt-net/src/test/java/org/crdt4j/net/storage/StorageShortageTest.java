@@ -46,7 +46,7 @@ final class StorageShortageTest {
 
     private void assertSnapshotEndsWhole(Replica replica) {
         Await.until("the snapshot", () -> {
-            replica.tick();
+            replica.parts().tick();
             return hasSecondSnapshot() || replica.storageFailure().isPresent();
         });
         assertEquals(Optional.empty(), replica.storageFailure());
@@ -63,7 +63,7 @@ final class StorageShortageTest {
         Replica replica = open(Disk.SYSTEM);
         try (var _ = ThreadStarts.refuse("crdt4j-storage"::equals)) {
             replica.map("pages").putAll(pages());
-            replica.tick();
+            replica.parts().tick();
             assertFalse(hasSecondSnapshot());
         }
         assertSnapshotEndsWhole(replica);

@@ -11,7 +11,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.MapChange;
-import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.KeyedStore;
 import org.crdt4j.map.ObservedRemoveMap;
 
 /**
@@ -33,8 +33,9 @@ record Nestable<T extends CausalCrdt<S, C>, S extends DotStore<S>, C>(
     }
 
     /** Returns the map whose children are of this type. */
-    Nestable<ObservedRemoveMap<String, T, S, C>, DotMap<String, KeyStore<S>>, MapChange<String, Optional<C>>> inMap() {
-        CausalType<ObservedRemoveMap<String, T, S, C>, DotMap<String, KeyStore<S>>, MapChange<String, Optional<C>>>
+    Nestable<ObservedRemoveMap<String, T, S, C>, DotMap<String, KeyedStore<S>>, MapChange<String, Optional<C>>>
+            inMap() {
+        CausalType<ObservedRemoveMap<String, T, S, C>, DotMap<String, KeyedStore<S>>, MapChange<String, Optional<C>>>
                 mapType = ObservedRemoveMap.of(type);
         return of(
                 mapType,
@@ -44,7 +45,7 @@ record Nestable<T extends CausalCrdt<S, C>, S extends DotStore<S>, C>(
                         .showing(this::values));
     }
 
-    private Causal<DotMap<String, KeyStore<S>>> update(ObservedRemoveMap<String, T, S, C> map, Operation operation) {
+    private Causal<DotMap<String, KeyedStore<S>>> update(ObservedRemoveMap<String, T, S, C> map, Operation operation) {
         Operation nested = operation.nested(1).operation();
         return map.update(operation.key(0), child -> adapter.perform(child, nested));
     }

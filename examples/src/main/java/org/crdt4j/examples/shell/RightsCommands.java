@@ -35,11 +35,8 @@ record RightsCommands(Replica replica, GossipNode node, Consumer<String> out) {
         if (owner.equals(replica.id())) {
             return "this replica";
         }
-        ReplicaId holder = replica.succession().holderOf(owner);
-        return node.members().stream()
-                .filter(member -> member.id().equals(holder))
+        return node.holderOf(owner)
                 .map(member -> member.name() + ", " + member.state())
-                .findFirst()
                 .orElse("no member");
     }
 
@@ -56,11 +53,8 @@ record RightsCommands(Replica replica, GossipNode node, Consumer<String> out) {
         if (gone.isEmpty()) {
             throw new ShellException("no departed member is called " + who + "; rights NAME lists identities");
         }
-        if (members.stream()
-                .anyMatch(member -> member.state().isPresent()
-                        && (gone.contains(member.id())
-                                || named.filter(id -> replica.succession().isUsedBy(id, member.id()))
-                                        .isPresent()))) {
+        if (named.filter(node::isInUse).isPresent()
+                || members.stream().anyMatch(member -> member.state().isPresent() && gone.contains(member.id()))) {
             throw new ShellException(who + " is a live member: it can transfer its rights itself");
         }
         Map<String, BigInteger> taken = new TreeMap<>();

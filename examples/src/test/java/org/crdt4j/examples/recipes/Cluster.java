@@ -240,7 +240,7 @@ final class Cluster<J> {
         Member<J> old = members.get(pod);
         job.stop(old);
         synchronise();
-        peerOf(old).ifPresent(heir -> old.replica.succession().handOver(heir.replica.id()));
+        peerOf(old).ifPresent(heir -> old.replica.parts().succession().handOver(heir.replica.id()));
         synchronise();
         if (starts % 4 == 0) { // so that some restarts read a snapshot, and journals stay short
             old.replica.checkpoint();
@@ -266,7 +266,7 @@ final class Cluster<J> {
         starts++;
         member.replica.compact();
         synchronise();
-        peerOf(member).ifPresent(keeper -> keeper.replica.succession().passOn(member.replica.id()));
+        peerOf(member).ifPresent(keeper -> keeper.replica.parts().succession().passOn(member.replica.id()));
         synchronise();
         member.job = job.start(member);
     }

@@ -295,10 +295,10 @@ class ShellTest {
         Replica before = Replica.builder("before").open();
         ReplicaId identity = before.id();
         before.boundedCounter("seats").increment(3);
-        before.succession().handOver(replica.id());
+        before.parts().succession().handOver(replica.id());
         before.deltasSince(replica.version()).forEach(replica::receive);
         Replica pod = Replica.builder("pod").open();
-        replica.succession().passOn(pod.id());
+        replica.parts().succession().passOn(pod.id());
         try (GossipNode other =
                 GossipNode.builder(pod).seeds(node.address().toString()).start()) {
             assertTrue(other.awaitData(timeout));

@@ -12,7 +12,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.replica.Replica;
@@ -27,7 +26,7 @@ class ApplicationTestsTest {
     void clock() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
         try (Replica replica = Replica.builder("eu")
-                .id(ReplicaId.of(1)) // the same in each run
+                .random(new Random(1)) // the same in each run
                 .time(now::get)
                 .open()) {
             replica.<String, Integer>map("prices").put("tea", 5);

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicatedMap;
@@ -52,7 +52,7 @@ final class LogoutTest {
 
     private ReplicaBuilder builder(int number) {
         return Replica.builder("shop-" + number)
-                .id(ReplicaId.of(number))
+                .random(new Random(number))
                 .time(() -> time)
                 .ticker(() -> time.toEpochMilli() * 1_000_000);
     }

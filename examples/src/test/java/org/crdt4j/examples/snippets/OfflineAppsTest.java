@@ -188,7 +188,7 @@ final class OfflineAppsTest {
                 .server(address, () -> token)
                 .open()) {
             Space family = device.space("list/family");
-            family.document("task").update(Task.class, it -> new Task("Roof", it.done())); // online or not
+            family.document("task").updateOrCreate(Task.class, it -> new Task("Roof", it.done())); // online or not
         }
 
         startClient("ann", port).space("list/family").sync().synced().join();

@@ -25,7 +25,7 @@ public class PlanApp {
             Device.trySync(house);
 
             if (!arguments[1].equals("show")) {
-                document.update(Plan.class, plan -> changed(plan, arguments));
+                document.updateOrCreate(Plan.class, plan -> changed(plan, arguments));
             }
 
             System.out.println(Device.trySync(house));

@@ -33,7 +33,7 @@ public class PlanAppTwo {
             Device.trySync(house);
 
             if (arguments[1].equals("urgent")) {
-                document.update(Plan.class, plan -> {
+                document.updateOrCreate(Plan.class, plan -> {
                     List<Task> tasks = new ArrayList<>(plan.tasks());
                     tasks.add(0, new Task(UUID.randomUUID(), arguments[2], false, true));
                     return new Plan(tasks);

@@ -59,8 +59,8 @@ final class ReadmeTest {
         dublin.document("task").write(new Task("Roof", false));
         dublin.deltasSince(madrid.version()).forEach(madrid::receive);
 
-        dublin.document("task").update(Task.class, it -> new Task("Chimney", it.done())); // at the same time
-        madrid.document("task").update(Task.class, it -> new Task(it.title(), true));
+        dublin.document("task").updateOrCreate(Task.class, it -> new Task("Chimney", it.done())); // at the same time
+        madrid.document("task").updateOrCreate(Task.class, it -> new Task(it.title(), true));
         madrid.deltasSince(dublin.version()).forEach(dublin::receive);
 
         System.out.println(dublin.document("task").read(Task.class)); // Task[title=Chimney, done=true]

@@ -99,8 +99,8 @@ final class RecipesTest {
             ReplicatedDocument job = ann.sync("job/1").document("job");
 
             ann.goOffline();
-            job.update(Job.class, it -> new Job(it.note(), 1, it.done()));
-            job.update(Job.class, it -> new Job("Roof is fine", it.price(), it.done()));
+            job.updateOrCreate(Job.class, it -> new Job(it.note(), 1, it.done()));
+            job.updateOrCreate(Job.class, it -> new Job("Roof is fine", it.price(), it.done()));
             ann.goOnline();
             ann.sync("job/1");
 
@@ -161,7 +161,7 @@ final class RecipesTest {
             ReplicatedDocument job = ann.sync("job/1").document("job");
 
             ann.goOffline();
-            job.update(Job.class, it -> new Job("Tile is broken", it.price(), it.done()));
+            job.updateOrCreate(Job.class, it -> new Job("Tile is broken", it.price(), it.done()));
             office.join().assign("job/1", "bob");
             CompletableFuture<Void> setAside = new CompletableFuture<>();
             ann.spaces().sync().onReport(report -> {

@@ -53,7 +53,7 @@ class RecordChangesTest {
             migrate(replica);
             migrate(replica);
 
-            roof.update(Task.class, it -> new Task(it.title(), it.votes() + 1));
+            roof.updateOrCreate(Task.class, it -> new Task(it.title(), it.votes() + 1));
             assertEquals(new Task("Roof", 8), roof.read(Task.class));
         }
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.ReplicatedOperations;
 
 /**
@@ -47,7 +48,7 @@ final class Membership {
 
     /** Joins or leaves the group if necessary, and returns whether the consumer may be polled. A node can start after the first poll. */
     boolean update() {
-        boolean hasData = object.hasData();
+        boolean hasData = HandleInternals.hasData(object);
         if (hasData && isWaiting) {
             consumer.subscribe(List.of(topic), listener);
         } else if (!hasData && !isWaiting) {

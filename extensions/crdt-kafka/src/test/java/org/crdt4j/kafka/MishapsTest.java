@@ -151,7 +151,7 @@ final class MishapsTest {
             shards.with(0, shard -> {
                 job.counter("orders").increment(7);
                 // The shard has left the cache when its replica closes.
-                return shard.replica.onClose(() -> written.complete(shards.written()));
+                return shard.replica.parts().onClose(() -> written.complete(shards.written()));
             });
             Await.until(written::isDone);
         }

@@ -148,7 +148,7 @@ final class ReaderGroupTest {
         sell(first, 2);
 
         AtomicBoolean hasData = new AtomicBoolean();
-        replica.succession().hasDataWhen(hasData::get);
+        replica.parts().succession().hasDataWhen(hasData::get);
         readers.open(topic, counter("joining"));
         try (Logged log = new Logged("'joining' counts nothing")) {
             assertEquals("", readers.pollFor(5));
@@ -203,7 +203,7 @@ final class ReaderGroupTest {
     void nodeThatStartsAfterTheFirstPoll_leavesThePartitionsToOthersWhileItWaits() {
         readers.open(topic, counter("late"));
         readers.pollFor(1);
-        replica.succession().hasDataWhen(() -> false);
+        replica.parts().succession().hasDataWhen(() -> false);
         readers.pollFor(1);
         assertEquals(0, topic.members());
     }

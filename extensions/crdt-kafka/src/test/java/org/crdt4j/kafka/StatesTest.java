@@ -179,7 +179,7 @@ final class StatesTest {
             try (Producer<byte[], byte[]> log = new KafkaProducer<>(properties)) {
                 var _ = log.send(new ProducerRecord<>(
                         topic.name(), 0, twoHoursAgo, ChangeKey.ofEpoch(earlier.id(), 1), new byte[0]));
-                earlier.onLocalEvent(event -> {
+                earlier.parts().onLocalEvent(event -> {
                     var unusedResult = log.send(new ProducerRecord<>(
                             topic.name(), 0, twoHoursAgo, ChangeKey.ofChange(1, event.last()), event.message()));
                 });
@@ -229,8 +229,9 @@ final class StatesTest {
                 Producer<byte[], byte[]> log = b.engine().clients.producer()) {
             List<ProducerRecord<byte[], byte[]>> changes = new ArrayList<>();
             String topic = name + ".changes";
-            other.onLocalEvent(event ->
-                    changes.add(new ProducerRecord<>(topic, 0, ChangeKey.ofChange(1, event.last()), event.message())));
+            other.parts()
+                    .onLocalEvent(event -> changes.add(
+                            new ProducerRecord<>(topic, 0, ChangeKey.ofChange(1, event.last()), event.message())));
             other.<String>register("register").assign("first");
             other.<String>register("register").assign("builds on it");
             b.confirm(() -> b.counter("before").increment()).join();

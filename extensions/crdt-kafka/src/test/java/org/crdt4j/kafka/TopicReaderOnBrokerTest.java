@@ -276,7 +276,7 @@ final class TopicReaderOnBrokerTest {
         sell(2);
         try (TopicReader<OpGrowOnlyCounter, OpPnCounter.Add> reader = open()) {
             pollUntil(reader, () -> sold.value().equals(2L));
-            Subscription waiting = replica.succession().hasDataWhen(() -> false);
+            Subscription waiting = replica.parts().succession().hasDataWhen(() -> false);
             sell(2);
             reader.poll(Duration.ofMillis(100), record -> OpGrowOnlyCounter::increment);
             Thread.currentThread().interrupt();

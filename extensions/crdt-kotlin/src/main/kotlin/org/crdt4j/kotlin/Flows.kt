@@ -16,6 +16,7 @@ import kotlinx.coroutines.flow.flowOn
 import kotlinx.coroutines.launch
 import org.crdt4j.crdt.ValueChange
 import org.crdt4j.replica.Handle
+import org.crdt4j.replica.HandleInternals
 import org.crdt4j.internal.LiveView
 import org.crdt4j.replica.Replica
 import org.crdt4j.replica.ReplicatedDocument
@@ -40,7 +41,8 @@ import org.crdt4j.spaces.sync.SyncStatus
  *   unless this function throws
  */
 public fun <V : Any> Handle<V, *>.snapshots(onUnreadable: (Exception) -> Unit): Flow<V> =
-    reading(::onClose, { changed -> onChange { changed() } }, onUnreadable) { current() }.distinctUntilChanged(::haveSameContent)
+    reading({ HandleInternals.onClose(this, it) }, { changed -> onChange { changed() } }, onUnreadable) { HandleInternals.current(this) }
+        .distinctUntilChanged(::haveSameContent)
 
 /**
  * Returns a flow of the document as a data class or a record, with null while it does not [exist][ReplicatedDocument.exists]. The flow
@@ -74,7 +76,7 @@ public fun <T> Space.watch(prefix: String = "", onUnreadable: (Exception) -> Uni
 
 /** Returns a flow of the results of a query on several objects of a replica, like the function for a space. */
 public fun <T> Replica.watch(prefix: String = "", onUnreadable: (Exception) -> Unit, query: Replica.() -> T): Flow<T> =
-    reading(::onClose, { changed -> onChange(prefix) { changed() } }, onUnreadable) { readTogether { listOf(snapshotOf(query())) }.single() }
+    reading(parts()::onClose, { changed -> onChange(prefix) { changed() } }, onUnreadable) { parts().readTogether { listOf(snapshotOf(query())) }.single() }
 
 /** Returns a flow of how this space of a client stands to the server. It may skip short-lived statuses. */
 public fun Space.statuses(): Flow<SyncStatus> = latest<SyncStatus>(::onClose) { listener -> sync().onStatus { listener(it) } }

@@ -50,7 +50,7 @@ class AdviceTest {
 
     @Test
     fun aDefaultThatCannotHoldIsLoggedOnce() = CapturedLog(Policy::class.java.name).use { log ->
-        repeat(2) { hour -> document.update<Alarm> { it.copy(hour = hour) } }
+        repeat(2) { hour -> document.updateOrCreate<Alarm> { it.copy(hour = hour) } }
         replica(2).document("doc").read<Alarm>()
 
         val named = log.with("AdviceTest\$Alarm.", "starts empty").map { it.substringAfter("Alarm.").substringBefore(" ") }
@@ -114,7 +114,7 @@ class AdviceTest {
         assertThrows<IncompatibleTypeException> { document.write(stored.copy(tags = emptySet())) }
         document.update { it.at("tags").removeOnly(Kind.REGISTER) }
         document.write(stored)
-        document.update<Second> { it.copy(tags = it.tags + "blue") }
+        document.updateOrCreate<Second> { it.copy(tags = it.tags + "blue") }
         assertEquals(setOf("red", "blue"), document.read<Second>().tags)
     }
 

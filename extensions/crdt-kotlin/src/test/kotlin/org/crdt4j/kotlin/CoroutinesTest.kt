@@ -162,7 +162,7 @@ class CoroutinesTest {
             space.editAndSync { document("settings").write(Settings(theme = "dark")) }
             assertEquals(Settings(theme = "dark"), server.space("home").document("settings").read<Settings>())
 
-            assertThrows<SyncException> { space.editAndSync { document("settings").update<Settings> { it.copy(volume = 0) } } }
+            assertThrows<SyncException> { space.editAndSync { document("settings").updateOrCreate<Settings> { it.copy(volume = 0) } } }
         }
     }
 

@@ -15,7 +15,7 @@ import kotlinx.coroutines.withTimeout
 import org.crdt4j.causality.VersionVector
 import org.crdt4j.codec.ClassHistory
 import org.crdt4j.codec.Codec
-import org.crdt4j.document.Field
+import org.crdt4j.document.FieldName
 import org.crdt4j.document.Kind
 import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
@@ -125,8 +125,8 @@ class DocumentsTest {
     fun concurrentChangesMergeByTheAnnotations() {
         dublin.doc.write(JOB)
         dublin.sendTo(madrid)
-        dublin.doc.update<Job> { it.copy(visits = it.visits + 1, steps = listOf(it.steps[0].copy(title = "climb up"))) }
-        madrid.doc.update<Job> { it.copy(visits = it.visits + 1, office = it.office.copy(floor = 0)) }
+        dublin.doc.updateOrCreate<Job> { it.copy(visits = it.visits + 1, steps = listOf(it.steps[0].copy(title = "climb up"))) }
+        madrid.doc.updateOrCreate<Job> { it.copy(visits = it.visits + 1, office = it.office.copy(floor = 0)) }
         madrid.doc.update { it.at("steps").records(Step::class.java, "id").update("a") { step -> step.copy(done = true) } }
         exchange(dublin, madrid)
 
@@ -169,10 +169,10 @@ class DocumentsTest {
     @Test
     fun aDefaultThatIsNoConstantIsStored() {
         lateinit var written: Note
-        dublin.doc.update<Note> { it.copy(text = "milk").also { note -> written = note } }
+        dublin.doc.updateOrCreate<Note> { it.copy(text = "milk").also { note -> written = note } }
         assertEquals(written, dublin.doc.read<Note>())
 
-        dublin.doc.update<Note> { it.copy(start = 3) }
+        dublin.doc.updateOrCreate<Note> { it.copy(start = 3) }
         assertEquals(written.copy(start = 3, end = 0), dublin.doc.read<Note>())
 
         val notes = Notes(listOf(Note(), Note("tea")))
@@ -195,8 +195,8 @@ class DocumentsTest {
 
     @Test
     fun aStoredDefaultLosesToAnEarlierAssignment() {
-        dublin.doc.update<Profile> { it.copy(settings = it.settings.copy(volume = 0, motto = null), office = it.office.copy(city = "Bray")) }
-        madrid.doc.update<Profile> { it.copy(settings = it.settings.copy(theme = "dark"), office = it.office.copy(floor = 0)) }
+        dublin.doc.updateOrCreate<Profile> { it.copy(settings = it.settings.copy(volume = 0, motto = null), office = it.office.copy(city = "Bray")) }
+        madrid.doc.updateOrCreate<Profile> { it.copy(settings = it.settings.copy(theme = "dark"), office = it.office.copy(floor = 0)) }
         exchange(dublin, madrid)
 
         assertEquals(Profile(null, Settings("dark", 0, null), Address("Bray", 0)), dublin.doc.read<Profile>())
@@ -207,7 +207,7 @@ class DocumentsTest {
     fun anOlderCopyDoesNotUndoARemoval() {
         val read = Profile(name = "ann")
         dublin.doc.write(read)
-        dublin.doc.update<Profile> { it.copy(name = null) }
+        dublin.doc.updateOrCreate<Profile> { it.copy(name = null) }
         dublin.doc.write(read, read.copy(settings = Settings(volume = 1)))
 
         assertEquals(Profile(settings = Settings(volume = 1)), dublin.doc.read<Profile>())
@@ -221,7 +221,7 @@ class DocumentsTest {
         dublin.sendTo(newer)
         assertEquals(Relocated("Cork", 2, "none", "UK"), newer.doc.read<Relocated>())
 
-        newer.doc.update<Relocated> { it.copy(town = "Bray", zip = null) }
+        newer.doc.updateOrCreate<Relocated> { it.copy(town = "Bray", zip = null) }
         newer.sendTo(dublin)
         assertEquals(Relocated("Bray", 2, null, "UK"), newer.doc.read<Relocated>())
         assertEquals(Records.Address("Bray", 2), dublin.doc.read<Records.Address>())
@@ -246,7 +246,7 @@ class DocumentsTest {
 
         val again = Shelf(mapOf("a" to JOB.copy(visits = 0, notes = ""), "b" to JOB), Address("Bray"))
         for (replica in listOf(dublin, madrid)) {
-            replica.doc.update<Shelf> { again }
+            replica.doc.updateOrCreate<Shelf> { again }
             assertEquals(again, replica.doc.read<Shelf>())
         }
         exchange(dublin, madrid)
@@ -276,7 +276,7 @@ class DocumentsTest {
         madrid.doc.items(Diary::notes, Note::id).add(Note("Vigo"))
         exchange(dublin, madrid)
 
-        madrid.doc.update<Diary> { it }
+        madrid.doc.updateOrCreate<Diary> { it }
 
         assertNull(madrid.doc.find<Diary>())
         assertEquals(Diary(), madrid.doc.read<Diary>())
@@ -286,17 +286,17 @@ class DocumentsTest {
     @Test
     fun aFirstUpdateStoresANewInstanceButNotItsArgument() {
         data class Vote(var isYes: Boolean = false)
-        dublin.doc.update<Vote> { it }
+        dublin.doc.updateOrCreate<Vote> { it }
         assertNull(dublin.doc.find<Vote>())
 
-        dublin.doc.update<Vote> { it.copy(isYes = false) }
+        dublin.doc.updateOrCreate<Vote> { it.copy(isYes = false) }
         assertEquals(Vote(false), dublin.doc.find<Vote>())
     }
 
     @Test
     fun aChangeInPlaceIsWritten() {
         data class Visit(@MergeAs(Kind.REGISTER) val headers: MutableMap<String, String> = mutableMapOf(), val scores: IntArray = IntArray(1))
-        dublin.doc.update<Visit> { it.apply { headers["lang"] = "ga" } }
+        dublin.doc.updateOrCreate<Visit> { it.apply { headers["lang"] = "ga" } }
         assertEquals(mapOf("lang" to "ga"), dublin.doc.read<Visit>().headers)
 
         val own = Visit()
@@ -305,7 +305,7 @@ class DocumentsTest {
         own.scores[0]++
         dublin.doc.write(own)
         dublin.deltasSince(madrid.version()).forEach { madrid.receive(it) }
-        madrid.doc.update<Visit> { it.apply { scores[0]++ } }
+        madrid.doc.updateOrCreate<Visit> { it.apply { scores[0]++ } }
         madrid.deltasSince(dublin.version()).forEach { dublin.receive(it) }
 
         assertEquals(own.headers, madrid.doc.read<Visit>().headers)
@@ -352,7 +352,7 @@ class DocumentsTest {
         exchange(dublin, madrid)
         assertEquals(Shelf(), madrid.doc.read<Shelf>())
 
-        madrid.doc.update<Shelf> { it.copy(home = Address("Bray")) }
+        madrid.doc.updateOrCreate<Shelf> { it.copy(home = Address("Bray")) }
         exchange(dublin, madrid)
         assertEquals(Address("Bray"), dublin.doc.read<Shelf>().home)
     }
@@ -384,9 +384,9 @@ class DocumentsTest {
 
         dublin.doc.update { it.at("home", "floor").assign(2) }
         assertEquals(Shelf(), dublin.doc.read<Shelf>())
-        assertThrows<IllegalStateException> { dublin.doc.update<Shelf> { it.copy(home = Address("Bray")) } }
+        assertThrows<IllegalStateException> { dublin.doc.updateOrCreate<Shelf> { it.copy(home = Address("Bray")) } }
         dublin.doc.update { it.at("home").remove() }
-        dublin.doc.update<Shelf> { it.copy(home = Address("Bray")) }
+        dublin.doc.updateOrCreate<Shelf> { it.copy(home = Address("Bray")) }
         assertEquals(Address("Bray"), dublin.doc.read<Shelf>().home)
     }
 
@@ -396,7 +396,7 @@ class DocumentsTest {
         dublin.doc.update { it.at("lamps", "2", "colour").assign("GREEN") }
         assertEquals(Lamps(listOf(Lamp(1, Colour.RED))), dublin.doc.read<Lamps>())
 
-        dublin.doc.update<Lamps> { Lamps(emptyList()) }
+        dublin.doc.updateOrCreate<Lamps> { Lamps(emptyList()) }
         assertEquals(listOf(listOf("lamps", "2")), dublin.doc.hiddenParts(Lamps::class.java).keys.map { it.names() })
     }
 
@@ -434,7 +434,7 @@ class DocumentsTest {
         val first = dublin.doc.read<Book>()
         first.ticks.first.done = true
         first.ticks.all[0].done = true
-        dublin.doc.update<Book> { it.copy(steps = it.steps.copy(all = it.steps.all + Step("c", "out"))) }
+        dublin.doc.updateOrCreate<Book> { it.copy(steps = it.steps.copy(all = it.steps.all + Step("c", "out"))) }
         val second = dublin.doc.read<Book>()
 
         assertEquals(Page(Tick(1), null, listOf(Tick(2))), second.ticks)
@@ -444,7 +444,7 @@ class DocumentsTest {
     @Test
     fun anAssignmentInsideAnUpdateIsWritten() {
         dublin.doc.write(Form("old", Tick(1), listOf(Tick(2), Tick(3)), mapOf("a" to Tick(4))))
-        dublin.doc.update<Form> { form ->
+        dublin.doc.updateOrCreate<Form> { form ->
             form.name = "new"
             listOf(form.first!!, form.ticks[0], form.byName.getValue("a")).forEach { it.done = true }
             form
@@ -494,7 +494,7 @@ class DocumentsTest {
         val document = replica(1, Codec.builder().register(Settings::class.java, 100).build()).doc
         document.write(OfEarlierRelease(Settings()))
 
-        assertEquals(setOf(Field("settings", Kind.REGISTER)), document.snapshot().keys)
+        assertEquals(setOf(FieldName("settings", Kind.REGISTER)), document.snapshot().keys)
         assertEquals(OfEarlierRelease(Settings()), document.read<OfEarlierRelease>())
     }
 

@@ -141,7 +141,7 @@ class ItemsTest {
         val rows = dublin.document("sheet").items(Limited::rows, Row::number).apply { add(Row(Number(1))) }
         assertThrows<IllegalArgumentException> { rows.add(Row(Number(2))) }
 
-        dublin.document("sheet").update<Limited> { it.copy(extra = listOf(1)) }
+        dublin.document("sheet").updateOrCreate<Limited> { it.copy(extra = listOf(1)) }
         rows.add(Row(Number(2)))
 
         assertEquals(listOf(1, 2), dublin.numbers)

@@ -113,7 +113,7 @@ class JavaFormsTest {
         replica.document("bare").write(Plain("door", emptySet()))
 
         val message = assertThrows<IncompatibleTypeException> { replica.document("tagged").read<Nullable>() }.message!!
-        assertThrows<IncompatibleTypeException> { replica.document("tagged").update<Nullable> { it.copy(tags = setOf("late")) } }
+        assertThrows<IncompatibleTypeException> { replica.document("tagged").updateOrCreate<Nullable> { it.copy(tags = setOf("late")) } }
 
         assertTrue("Nullable.tags" in message && "plain Set" in message, message)
         assertEquals(Plain("roof", setOf("urgent")), replica.document("tagged").read<Plain>())

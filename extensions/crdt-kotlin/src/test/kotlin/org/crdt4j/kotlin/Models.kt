@@ -71,7 +71,7 @@ val JAVA_JOB =
 
 /** Opens a replica whose bytes depend only on what is written. Of two concurrent assignments, that of the higher id wins. */
 fun replica(id: Long = 1, codec: Codec = Codec.standard()): Replica =
-    Replica.builder("replica-$id").id(ReplicaId.of(id)).codec(codec).time { Instant.ofEpochSecond(1_700_000_000 + id) }.open()
+    Replica.builder("replica-$id").parts().id(ReplicaId.of(id)).codec(codec).time { Instant.ofEpochSecond(1_700_000_000 + id) }.open()
 
 fun Replica.sendTo(other: Replica) = deltasSince(other.version()).forEach { other.receive(it) }
 

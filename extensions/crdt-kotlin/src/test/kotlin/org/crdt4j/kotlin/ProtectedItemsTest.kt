@@ -52,7 +52,7 @@ class ProtectedItemsTest {
         return ann.sync().setAside().onEach { it.discard() }.isEmpty()
     }
 
-    private fun acceptsLines(change: (List<Line>) -> List<Line>) = accepts { update<Order> { it.copy(lines = change(it.lines)) } }
+    private fun acceptsLines(change: (List<Line>) -> List<Line>) = accepts { updateOrCreate<Order> { it.copy(lines = change(it.lines)) } }
 
     @Test
     fun anItemIsAddedAndRemovedWithTheDefaultsOfItsParameters() {
@@ -63,7 +63,7 @@ class ProtectedItemsTest {
         assertTrue(acceptsLines { lines -> lines.map { it.copy(name = "more", extra = null) } })
         assertTrue(acceptsLines { it.take(1) })
         assertFalse(acceptsLines { emptyList() })
-        assertTrue(accepts { update<Order> { it.copy(taxes = it.taxes + ("other" to usual)) } })
+        assertTrue(accepts { updateOrCreate<Order> { it.copy(taxes = it.taxes + ("other" to usual)) } })
 
         assertEquals(listOf(Line("a", "more", usual, 100)), office.document("order").read<Order>().lines)
     }

@@ -102,7 +102,7 @@ class SerializableTest {
         dublin.doc.write(First.Score(5, 2))
         assertEquals(Annotated.Score(5, 2, 1), dublin.doc.read<Annotated.Score>())
 
-        dublin.doc.update<Annotated.Score> { it.copy(away = it.away + 1) }
+        dublin.doc.updateOrCreate<Annotated.Score> { it.copy(away = it.away + 1) }
         assertEquals(Plain.Score(5, 3, 1), dublin.doc.read<Plain.Score>())
     }
 

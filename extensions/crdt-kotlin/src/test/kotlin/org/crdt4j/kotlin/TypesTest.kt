@@ -173,7 +173,7 @@ class TypesTest {
         dublin.sendTo(madrid)
         assertEquals(all(1), madrid.doc.read<All>())
 
-        madrid.doc.update<All> { all(2) }
+        madrid.doc.updateOrCreate<All> { all(2) }
         madrid.sendTo(dublin)
         assertEquals(all(2), dublin.doc.read<All>())
     }
@@ -266,8 +266,8 @@ class TypesTest {
         dublin.sendTo(madrid)
         assertEquals(Order(all = listOf(Payment.Cash)), madrid.doc.read<Order>())
 
-        madrid.doc.update<Order> { it.copy(all = it.all + Payment.Cash) }
-        assertThrows<IncompatibleTypeException> { madrid.doc.update<Order> { it.copy(byName = mapOf("b" to Payment.Cash)) } }
+        madrid.doc.updateOrCreate<Order> { it.copy(all = it.all + Payment.Cash) }
+        assertThrows<IncompatibleTypeException> { madrid.doc.updateOrCreate<Order> { it.copy(byName = mapOf("b" to Payment.Cash)) } }
         madrid.sendTo(dublin)
 
         val all = listOf(voucher, LaterPayment.Cash("GBP"), LaterPayment.Cash())
@@ -290,7 +290,7 @@ class TypesTest {
         val (pounds, euros) = listOf<LaterPayment>(LaterPayment.Cash("GBP"), LaterPayment.Cash())
         dublin.doc.write(LaterShop(Ledger(mapOf("a" to pounds), listOf(listOf(pounds)), persistentMapOf("a" to persistentListOf(pounds)))))
 
-        dublin.doc.update<Shop> { (old) ->
+        dublin.doc.updateOrCreate<Shop> { (old) ->
             val columns = persistentMapOf("a" to persistentListOf<Payment>(Payment.Cash, Payment.Cash))
             Shop(Ledger(old.byName + ("b" to Payment.Cash), listOf(old.rows[0] + Payment.Cash), columns))
         }

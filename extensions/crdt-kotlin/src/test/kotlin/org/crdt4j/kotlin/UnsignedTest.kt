@@ -80,7 +80,7 @@ class UnsignedTest {
         dublin.document("copy").write(wide)
         assertEquals(narrow.toString(), dublin.document("copy").read<Wide.Lamp>().toString())
 
-        madrid.doc.update<Wide.Lamp> { it.copy(one = 255u, set = setOf(250u), list = it.list.drop(1) + 209u) }
+        madrid.doc.updateOrCreate<Wide.Lamp> { it.copy(one = 255u, set = setOf(250u), list = it.list.drop(1) + 209u) }
         assertEquals(narrow.copy(one = 255u, set = setOf(250u), list = listOf(203u, 209u)), madrid.doc.read<Narrow.Lamp>())
     }
 
@@ -115,7 +115,7 @@ class UnsignedTest {
     fun aNumberThatDoesNotFitThrows() {
         dublin.doc.write(narrow)
         for (large in listOf(256u, UInt.MAX_VALUE)) {
-            dublin.doc.update<Wide.Lamp> { it.copy(one = large) }
+            dublin.doc.updateOrCreate<Wide.Lamp> { it.copy(one = large) }
 
             val message = assertThrows<ArithmeticException> { dublin.doc.read<Narrow.Lamp>() }.message!!
             assertTrue("$large does not fit" in message && "Lamp.one" in message, message)
@@ -136,7 +136,7 @@ class UnsignedTest {
     fun aCounterBelowZeroThrowsUntilItIsRepairedByItsPath() {
         dublin.doc.write(Stock("tea", 1u))
         dublin.sendTo(madrid)
-        listOf(dublin, madrid).forEach { replica -> replica.doc.update<Stock> { it.copy(left = it.left - 1u) } }
+        listOf(dublin, madrid).forEach { replica -> replica.doc.updateOrCreate<Stock> { it.copy(left = it.left - 1u) } }
         exchange(dublin, madrid)
         val message = assertThrows<ArithmeticException> { dublin.doc.read<Stock>() }.message!!
         assertTrue("-1 does not fit" in message && "Stock.left" in message, message)
@@ -173,7 +173,7 @@ class UnsignedTest {
     @Test
     fun aCounterUsesItsWholeRange() {
         for (left in listOf(3_000_000_000u, UInt.MAX_VALUE, 5u, 0u)) {
-            dublin.doc.update<Stock> { it.copy(name = "tea", left = left) }
+            dublin.doc.updateOrCreate<Stock> { it.copy(name = "tea", left = left) }
 
             assertEquals(left, dublin.doc.read<Stock>().left)
         }

@@ -168,6 +168,7 @@ final class WaysInTest {
 
     private static ReplicaBuilder builder(long id) {
         return Replica.builder("replica-" + id)
+                .parts()
                 .id(ReplicaId.of(id))
                 .codec(CODEC)
                 .time(InstantSource.fixed(NOW))

@@ -85,7 +85,7 @@ final class GoneMember {
     /* An earlier incarnation of a member has ended, but the member may have taken later ones since its start. */
     private boolean isUsedBy(ReplicaId member) {
         return (member.id() == id.id() && member.incarnation() <= id.incarnation())
-                || replica.succession().isUsedBy(id, member);
+                || replica.parts().succession().isUsedBy(id, member);
     }
 
     /* A peer may know of sales that this replica has not seen yet. */

@@ -37,7 +37,7 @@ final class LossAtShutdown {
                 + " that no other instance has confirmed. ";
         String loss = "It has no storage, so they may be lost. To keep such changes, set " + StorageDirectory.PROPERTY
                 + ", or stop an instance only while another one is ready";
-        boolean isStored = !node.replica().succession().isEphemeral();
+        boolean isStored = !node.replica().parts().succession().isEphemeral();
         if (!isStored && !wasLast) {
             log.warn(fact + loss);
         } else if (!isStored) {

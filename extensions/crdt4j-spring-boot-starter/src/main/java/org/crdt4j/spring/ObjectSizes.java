@@ -61,7 +61,7 @@ final class ObjectSizes {
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("measuredAt", Instant.now().toString());
         ObjectSizes sizes = new ObjectSizes(replica);
-        replica.names("").forEach(name -> replica.measure(name, (type, bytes) -> sizes.add(name, type, bytes)));
+        replica.names("").forEach(name -> replica.parts().measure(name, (type, bytes) -> sizes.add(name, type, bytes)));
         Map<String, Object> byType = new LinkedHashMap<>();
         sizes.types.forEach((type, objects) -> byType.put(type, objects.report(showsNames)));
         report.put("types", byType);

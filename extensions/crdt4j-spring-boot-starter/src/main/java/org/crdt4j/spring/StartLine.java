@@ -30,7 +30,7 @@ final class StartLine {
     }
 
     private String storageOf(Replica replica) {
-        if (replica.succession().isEphemeral()) {
+        if (replica.parts().succession().isEphemeral()) {
             return "none";
         }
         return Objects.toString(directory, "set by the application");

@@ -40,6 +40,7 @@ final class Playground {
 
     private Replica replica(String name, ReplicaId id) {
         return Replica.builder(name)
+                .parts()
                 .id(id)
                 .type(ApplicationToys.ORDER_STAGES)
                 .time(() -> Instant.ofEpochMilli(millis))

@@ -71,6 +71,7 @@ final class CostRun<T> implements AutoCloseable {
 
     private Replica open(int number, Codec codec, InstantSource time) {
         return Replica.builder("replica-" + number)
+                .parts()
                 .id(ReplicaId.of(number))
                 .type(placement.type())
                 .codec(codec)

@@ -22,6 +22,7 @@ import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.Replica;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,7 @@ record RecordCase(Object start, List<RecordEdit> edits) {
         try (Replica first = open(1, codec);
                 Replica second = open(2, codec)) {
             List<Replica> replicas = List.of(first, second);
-            first.document("record").writeAny(start);
+            HandleInternals.writeAny(first.document("record"), start);
             exchange(first, second);
             replicas.forEach(replica -> checkRead(replica, start));
             for (int index = 0; index < edited.size(); index++) {
@@ -64,6 +65,7 @@ record RecordCase(Object start, List<RecordEdit> edits) {
 
     private static Replica open(int id, Codec codec) {
         return Replica.builder("replica-" + id)
+                .parts()
                 .id(ReplicaId.of(id))
                 .time(() -> Instant.ofEpochSecond(id))
                 .codec(codec)
@@ -76,7 +78,7 @@ record RecordCase(Object start, List<RecordEdit> edits) {
     }
 
     private static <T> void update(Replica replica, Class<T> type, Object wanted) {
-        replica.document("record").updateAny(type, any -> type.cast(wanted));
+        HandleInternals.updateAny(replica.document("record"), type, any -> type.cast(wanted));
     }
 
     private @Nullable Object find(Replica replica) {

@@ -74,11 +74,11 @@ class PuttingBackTest {
     }
 
     private static Replica open(String name, int id) {
-        return Replica.builder(name).id(ReplicaId.of(id)).open();
+        return Replica.builder(name).parts().id(ReplicaId.of(id)).open();
     }
 
     private Replica openShip() {
-        return Replica.builder("ship").id(ReplicaId.of(2)).storage(disk).open();
+        return Replica.builder("ship").parts().id(ReplicaId.of(2)).storage(disk).open();
     }
 
     private void restartShip() {
@@ -112,7 +112,7 @@ class PuttingBackTest {
                     Edited.remove(live, 1, 2);
                 }
             });
-            replica.compact(Stability.of(replica.version(), replica.version(), id -> false));
+            replica.parts().compact(Stability.of(replica.version(), replica.version(), id -> false));
         }
     }
 

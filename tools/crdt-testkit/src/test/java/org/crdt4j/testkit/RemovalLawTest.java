@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.document.Field;
+import org.crdt4j.document.FieldName;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
@@ -157,6 +157,7 @@ final class RemovalLawTest {
             shape = new Shapes(Map.of()).of(type);
             for (int id = 1; id <= 3; id++) {
                 replicas.add(Replica.builder("r" + id)
+                        .parts()
                         .id(ReplicaId.of(id))
                         .time(() -> Instant.ofEpochSecond(1, 1_000_000L * steps.size()))
                         .open());
@@ -272,13 +273,13 @@ final class RemovalLawTest {
             steps.add(replica.name() + (replaces ? " writes " : " updates to ") + PlainValues.of(record));
             records.add(record);
             Optional<R> before = find(replica);
-            Set<Field> fields = document.snapshot().keySet();
+            Set<FieldName> fields = document.snapshot().keySet();
             forEachRegister("", record, written::add);
             if (replaces) {
                 document.write(record);
                 assertTrue(document.hiddenParts(type).values().stream().allMatch(reason -> reason.contains("refuses")));
             } else {
-                replica.update(transaction -> transaction.document("it").update(type, any -> record));
+                replica.update(transaction -> transaction.document("it").updateOrCreate(type, any -> record));
             }
             assertEquals(Optional.of(record), find(replica));
             hasAddedField |= before.isPresent()
@@ -313,7 +314,7 @@ final class RemovalLawTest {
                     value -> assertTrue(
                             written.contains(value), () -> replica.name() + " shows " + value + " in " + found));
             VersionVector version = replica.version();
-            replica.document("it").update(type, same -> same);
+            replica.document("it").updateOrCreate(type, same -> same);
             assertEquals(version, replica.version());
         }
     }

@@ -83,7 +83,7 @@ public final class Server implements AutoCloseable {
         space.text("notes").insert(space.text("notes").length(), " today");
         space.update(all -> {
             all.movableList("items").add(Scenario.TEA);
-            all.document("profile").update(Profile.class, old -> Scenario.profile(11, "Hello world"));
+            all.document("profile").updateOrCreate(Profile.class, old -> Scenario.profile(11, "Hello world"));
             all.document("notice").write(new Model.Notice("Welcome", Optional.of(new Model.Author("Bob", 40))));
             all.counter("starts").increment();
             all.register("answer").assign("yes");

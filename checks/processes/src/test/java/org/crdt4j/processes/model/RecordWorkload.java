@@ -30,7 +30,7 @@ public final class RecordWorkload implements Workload<RecordWorkload.Petition> {
 
     @Override
     public Action change(Transaction transaction, String id, RandomGenerator random) {
-        transaction.document(name()).update(Petition.class, before -> {
+        transaction.document(name()).updateOrCreate(Petition.class, before -> {
             Set<String> signatures = new HashSet<>(before.signatures());
             signatures.add(id);
             return new Petition(before.count() + 1, signatures);

@@ -65,7 +65,7 @@ final class Caller {
         List<Method> choices = writes.isEmpty() || dice.oneIn(2) ? all : writes;
         Method method = choices.get(dice.favourite(choices.size()));
         Object[] values = arguments.of(method, target);
-        calls.add(method.getName() + Shown.of(values));
+        calls.add(Methods.releasedName(method) + Shown.of(values));
         if (target instanceof OpCrdt && Methods.makesOperation(method) && !isForUpdate) {
             return callOutsideOfUpdate(method, target, values);
         }
@@ -79,6 +79,9 @@ final class Caller {
                     || method.getName().startsWith("with");
             if (target instanceof OpReplica && method.getName().equals("snapshot")) {
                 return SavedPair.messageIn((byte[]) result);
+            }
+            if (method.getName().equals("expire")) {
+                return null; // only the last release returns the keys
             }
             return isPart ? callInside(result) : result;
         } finally {
@@ -122,7 +125,7 @@ final class Caller {
             } else if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, given);
             }
-            callbacks.add(receiver.getName() + Shown.of(given == null ? List.of() : given));
+            callbacks.add(Methods.releasedName(receiver) + Shown.of(given == null ? List.of() : given));
             Object result = receiver.getName().startsWith("on")
                     ? null
                     : answer(receiver, given == null ? targets.get(targets.size() - 1) : given[0]);

@@ -59,7 +59,12 @@ final class Methods {
     static String signatureOf(Method method) {
         return Stream.of(method.getParameterTypes())
                 .map(Class::descriptorString)
-                .collect(Collectors.joining("", method.getName() + "(", ")"));
+                .collect(Collectors.joining("", releasedName(method) + "(", ")"));
+    }
+
+    /** Returns the name that a method has in the last release. */
+    static String releasedName(Method method) {
+        return method.getName().equals("updateOrCreate") ? "update" : method.getName();
     }
 
     /* A method may have moved to another supertype since its release. */

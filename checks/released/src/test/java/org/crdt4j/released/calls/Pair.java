@@ -17,6 +17,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.op.OpReplica;
+import org.crdt4j.released.AnyRelease;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.ReplicatedExpiringMap;
@@ -69,10 +70,10 @@ interface Pair extends AutoCloseable {
      */
     static Object expired(Object object) {
         if (object instanceof ExpiringMap<?, ?> plain) {
-            plain.expire();
+            AnyRelease.expire(plain);
             plain.removeExpired();
         } else if (object instanceof ReplicatedExpiringMap<?, ?> handle) {
-            handle.expire();
+            AnyRelease.expire(handle);
         }
         return object;
     }
@@ -92,8 +93,7 @@ interface Pair extends AutoCloseable {
         }
 
         private Replica open(int id) {
-            return Replica.builder("r" + id)
-                    .id(ReplicaId.of(id))
+            return AnyRelease.withId(Replica.builder("r" + id), ReplicaId.of(id))
                     .codec(Bean.CODEC)
                     .random(new Random(id))
                     .time(dice)

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
+import org.crdt4j.released.AnyRelease;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
@@ -72,8 +73,7 @@ final class StoredPair implements Pair {
     }
 
     private ReplicaBuilder builder(int side) {
-        ReplicaBuilder builder = Replica.builder("r" + side)
-                .id(ReplicaId.of(side + 1L))
+        ReplicaBuilder builder = AnyRelease.withId(Replica.builder("r" + side), ReplicaId.of(side + 1L))
                 .codec(codec)
                 .random(new Random(side))
                 .time(dice.clockOf(side))

@@ -16,6 +16,7 @@ import org.crdt4j.events.Feed;
 import org.crdt4j.events.LatestValues;
 import org.crdt4j.events.Stock;
 import org.crdt4j.op.OpReplica;
+import org.crdt4j.released.AnyRelease;
 import org.crdt4j.replica.Handle;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.crdt4j.replica.ReplicatedText;
@@ -196,7 +197,7 @@ final class Walk {
 
     private static Object valueOf(Object object) {
         if (object instanceof Handle<?, ?> handle) {
-            return handle.current();
+            return AnyRelease.current(handle);
         } else if (object instanceof OpReplica<?, ?> replica) {
             return replica.object().value();
         } else if (object instanceof Cases<?> cases) {

@@ -74,7 +74,7 @@ final class CdiTest {
                     replica.counter("starts").increment();
                 }
                 assertEquals(0, node.unconfirmedAtClose());
-                assertFalse(replica.isOpen());
+                assertFalse(replica.parts().isOpen());
                 assertEquals(start, other.counter("starts").value());
             }
         }

@@ -22,7 +22,7 @@ import org.openjdk.jcstress.infra.results.ZZ_Result;
 public class MoveInTwoSteps {
 
     private final Replica replica =
-            Replica.builder("replica").id(ReplicaId.of(1)).open();
+            Replica.builder("replica").parts().id(ReplicaId.of(1)).open();
     private final ReplicatedSet<Integer> left = replica.set("left");
     private final ReplicatedSet<Integer> right = replica.set("right");
 

@@ -27,7 +27,9 @@ public class Jobs {
                     .join();
 
             TestClient ann = server.client("ann");
-            ann.sync("job/1").document("job").update(Job.class, it -> new Job("Roof is fine", it.price(), true));
+            ann.sync("job/1")
+                    .document("job")
+                    .updateOrCreate(Job.class, it -> new Job("Roof is fine", it.price(), true));
             ann.sync("job/1"); // waits until the server has the change
 
             Job job = server.client("bob").sync("job/1").document("job").read(Job.class);

@@ -75,7 +75,7 @@ fun tick(space: Space, id: Uuid) = space.submit {
 }
 
 suspend fun rename(space: Space, name: String) = space.edit {
-    document("plan").update<Plan> { it.copy(name = name) }
+    document("plan").updateOrCreate<Plan> { it.copy(name = name) }
 }
 // end
 

@@ -3,7 +3,7 @@ package org.crdt4j.kotlin.released
 
 import java.nio.file.Path
 import org.crdt4j.kotlin.read
-import org.crdt4j.kotlin.update
+import org.crdt4j.kotlin.updateOrCreate
 import org.crdt4j.replica.Replica
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Test
@@ -18,7 +18,7 @@ class StoredCasesTest {
                 val document = replica.document("shipment/$index")
                 assertEquals(Shipment(chosen, DELIVERIES.toSet()), document.read<Shipment>())
 
-                document.update<Shipment> { it.copy(offered = it.offered - chosen) }
+                document.updateOrCreate<Shipment> { it.copy(offered = it.offered - chosen) }
 
                 assertEquals(Shipment(chosen, DELIVERIES.toSet() - chosen), document.read<Shipment>())
             }

@@ -6,7 +6,7 @@ import java.nio.file.Path
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.minutes
 import org.crdt4j.kotlin.read
-import org.crdt4j.kotlin.update
+import org.crdt4j.kotlin.updateOrCreate
 import org.crdt4j.replica.Replica
 import org.junit.jupiter.api.AfterEach
 import org.junit.jupiter.api.Assertions.assertEquals
@@ -66,7 +66,7 @@ class StoredDataClassesTest(private val release: String) {
         val tasks = listOf(SURVEY.copy(effort = 1.minutes), BUILD.copy(done = true), PAINT)
         val changed = FULL.copy(visits = 6, tasks = tasks, readers = emptySet(), depots = FULL.depots - "south")
 
-        replica.document("project/full").update<Project> { changed }
+        replica.document("project/full").updateOrCreate<Project> { changed }
 
         assertEquals(changed, replica.document("project/full").read<Project>())
     }
@@ -80,7 +80,7 @@ class StoredDataClassesTest(private val release: String) {
             labels = SCHEDULE.labels - Duration.ZERO + (5.minutes to "short"),
         )
 
-        replica.document("schedule/full").update<Schedule> { changed }
+        replica.document("schedule/full").updateOrCreate<Schedule> { changed }
 
         assertEquals(changed, replica.document("schedule/full").read<Schedule>())
     }

@@ -3,7 +3,6 @@ package org.crdt4j.kotlin.released
 
 import java.nio.file.Path
 import java.time.Instant
-import org.crdt4j.kotlin.update
 import org.crdt4j.kotlin.write
 import org.crdt4j.replica.Replica
 
@@ -22,7 +21,7 @@ fun main(arguments: Array<String>) {
 private fun writeDocuments(replica: Replica) {
     PROJECTS.forEach { (name, project) -> replica.document("project/$name").write(project) }
     replica.document("project/edited").write(FULL)
-    replica.document("project/edited").update<Project> { EDITED }
+    replica.document("project/edited").write(EDITED)
     DURATIONS.forEach { (name, length) -> replica.document("timer/$name").write(Timer(length)) }
     SCHEDULES.forEach { (name, schedule) -> replica.document("schedule/$name").write(schedule) }
 }

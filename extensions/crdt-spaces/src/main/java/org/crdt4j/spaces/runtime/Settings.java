@@ -69,6 +69,7 @@ public record Settings(
         configurations.forEach(each -> each.accept(builder));
         return HostSettings.hosted(isClient ? HostSettings.ofClient(builder) : builder)
                 .storage(Storage.none())
+                .parts()
                 .id(newIdentity());
     }
 

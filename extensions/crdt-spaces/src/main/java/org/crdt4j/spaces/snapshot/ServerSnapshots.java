@@ -43,7 +43,7 @@ public final class ServerSnapshots implements SnapshotSource {
                 return whole;
             }
             LoadedSpace.AtHead<List<byte[]>> state = loaded.atHead(Copies::encode);
-            loaded.replica().trim(); // it would keep what it has sent, which its size does not include
+            loaded.replica().parts().trim(); // it would keep what it has sent, which its size does not include
             Store.Head head = state.head();
             boolean isCurrent =
                     head.generation() == whole.head.generation() && head.position() >= whole.head.position();

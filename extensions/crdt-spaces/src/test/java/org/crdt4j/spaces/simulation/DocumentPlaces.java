@@ -170,49 +170,49 @@ final class DocumentPlaces {
     private void records() {
         field(
                 "record with a map",
-                (it, edit) -> it.update(
+                (it, edit) -> it.updateOrCreate(
                         Owners.class,
                         old -> new Owners(
                                 changed(new HashMap<>(old.owners), map -> map.put(edit.author, edit.word())))),
                 shown("owners"),
-                place -> place.removing((it, edit) -> it.update(
+                place -> place.removing((it, edit) -> it.updateOrCreate(
                                 Owners.class,
                                 old -> new Owners(changed(new HashMap<>(old.owners), map -> map.remove(edit.author)))))
                         .with(ANY_STRING, OVERWRITES));
         field(
                 "record with a set",
-                (it, edit) -> it.update(
+                (it, edit) -> it.updateOrCreate(
                         Tags.class, old -> new Tags(changed(new HashSet<>(old.tags), set -> set.add(edit.word())))),
                 shown("tags"),
-                place -> place.removing((it, edit) -> it.update(
+                place -> place.removing((it, edit) -> it.updateOrCreate(
                                 Tags.class,
                                 old -> new Tags(changed(new HashSet<>(old.tags), set -> set.remove(edit.word())))))
                         .with(ANY_STRING));
         field(
                 "record with a text",
-                (it, edit) -> it.update(Body.class, old -> new Body(old.body + edit.letter())),
+                (it, edit) -> it.updateOrCreate(Body.class, old -> new Body(old.body + edit.letter())),
                 shown("body"),
                 place -> place.removing((it, edit) ->
-                        it.update(Body.class, old -> new Body(old.body.replace(edit.letter(), "")))));
+                        it.updateOrCreate(Body.class, old -> new Body(old.body.replace(edit.letter(), "")))));
         field(
                 "record with a counter",
-                (it, edit) -> it.update(Hours.class, old -> new Hours(old.hours + edit.amount())),
+                (it, edit) -> it.updateOrCreate(Hours.class, old -> new Hours(old.hours + edit.amount())),
                 it -> it.read(Hours.class).hours,
                 place -> place.with(COUNTS));
         field(
                 "record with a list",
-                (it, edit) -> it.update(
+                (it, edit) -> it.updateOrCreate(
                         Steps.class,
                         old -> new Steps(changed(new ArrayList<>(old.steps), list -> list.add(edit.word())))),
                 shown("steps"),
-                place -> place.removing((it, edit) -> it.update(
+                place -> place.removing((it, edit) -> it.updateOrCreate(
                                 Steps.class,
                                 old -> new Steps(
                                         changed(new ArrayList<>(old.steps), list -> list.remove(edit.word())))))
                         .with(ANY_STRING));
         field(
                 "record with counts",
-                (it, edit) -> it.update(
+                (it, edit) -> it.updateOrCreate(
                         Stock.class,
                         old -> new Stock(Map.of("key", old.stock.getOrDefault("key", 0L) + edit.amount()))),
                 it -> it.read(Stock.class).stock.getOrDefault("key", 0L),

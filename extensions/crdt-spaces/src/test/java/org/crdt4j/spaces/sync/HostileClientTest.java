@@ -136,7 +136,7 @@ final class HostileClientTest {
     }
 
     private static Replica writer(ReplicaId identity) {
-        return Replica.builder("eve").id(identity).open();
+        return Replica.builder("eve").parts().id(identity).open();
     }
 
     private static byte[] upload(ReplicaId identity, String... items) {

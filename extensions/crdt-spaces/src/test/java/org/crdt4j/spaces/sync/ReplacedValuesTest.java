@@ -123,12 +123,12 @@ final class ReplacedValuesTest {
         Server east = server();
         Device ann = devices.device("ann", east);
         Space space = ann.space(SPACE);
-        space.document(NAME).update(it -> it.update(Tags.class, old -> new Tags(Set.of("old", "gone"))));
+        space.document(NAME).update(it -> it.updateOrCreate(Tags.class, old -> new Tags(Set.of("old", "gone"))));
         ann.synced(SPACE);
         ann.goOffline(SPACE);
         Consumer<ReplicaObjects> edits = objects -> {
-            objects.document(NAME).update(it -> it.update(Tags.class, old -> new Tags(Set.of("old", "rude"))));
-            objects.document(NAME).update(it -> it.update(Tags.class, old -> new Tags(Set.of("old", "kind"))));
+            objects.document(NAME).update(it -> it.updateOrCreate(Tags.class, old -> new Tags(Set.of("old", "rude"))));
+            objects.document(NAME).update(it -> it.updateOrCreate(Tags.class, old -> new Tags(Set.of("old", "kind"))));
             objects.set("plain").add("rude");
             objects.set("plain").remove("rude");
         };

@@ -128,7 +128,7 @@ final class RulesOnRecordsTest {
     @Test
     void firstRecordOfDefaults_reachesTheServer() {
         Draft blank = new Draft(false, null);
-        ann.space("s").document("draft").update(Draft.class, it -> blank);
+        ann.space("s").document("draft").updateOrCreate(Draft.class, it -> blank);
 
         assertEquals(List.of(), refusals());
         assertEquals(Optional.of(blank), office.document("draft").find(Draft.class));
@@ -172,7 +172,7 @@ final class RulesOnRecordsTest {
                 .update(it -> it.at("shifts", "early", "to").assign(5))));
         ann.synced("s")
                 .document("roster")
-                .update(Roster.class, it -> new Roster(it.owner(), it.approved(), "June", it.shifts()));
+                .updateOrCreate(Roster.class, it -> new Roster(it.owner(), it.approved(), "June", it.shifts()));
 
         assertEquals(List.of(), refusals());
         assertEquals(

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.document.Document;
-import org.crdt4j.document.Field;
+import org.crdt4j.document.FieldName;
 import org.crdt4j.document.Kind;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
@@ -31,10 +31,10 @@ final class UncheckedEdits {
 
     private static void edit(Document document, List<String> path, Kind kind, Consumer<CausalCrdt<?, ?>> change) {
         if (path.size() == 1) {
-            document.updateField(new Field(path.getFirst(), kind), change);
+            document.updateField(new FieldName(path.getFirst(), kind), change);
         } else {
             document.updateField(
-                    new Field(path.getFirst(), Kind.DOCUMENT),
+                    new FieldName(path.getFirst(), Kind.DOCUMENT),
                     inner -> edit((Document) inner, path.subList(1, path.size()), kind, change));
         }
     }

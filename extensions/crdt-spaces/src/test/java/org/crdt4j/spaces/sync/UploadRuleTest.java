@@ -502,7 +502,8 @@ final class UploadRuleTest {
             case 0 -> assign(space, "title", word);
             case 1 ->
                 space.document("job/1")
-                        .update(Job.class, it -> new Job(it.title(), it.price(), it.notes() + word, it.customer()));
+                        .updateOrCreate(
+                                Job.class, it -> new Job(it.title(), it.price(), it.notes() + word, it.customer()));
             case 2 -> space.set("set").add(word);
             case 3 -> space.map("map").put(random.nextInt(3), word);
             case 4 -> space.map("map").remove(random.nextInt(3));

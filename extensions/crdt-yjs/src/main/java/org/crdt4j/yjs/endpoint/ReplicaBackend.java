@@ -33,7 +33,7 @@ final class ReplicaBackend implements DocumentBackend {
 
     @Override
     public boolean isLoaded() {
-        return replica.succession().hasData();
+        return replica.parts().succession().hasData();
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.RegisterChange;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedExpiringMap;
 import org.crdt4j.replica.Subscription;
@@ -147,7 +148,7 @@ final class ReplicatedPresence {
             ReplicatedExpiringMap<Long, Map.Entry<Long, String>> map = objects.expiringMap(name);
             due.forEach((client, state) -> {
                 if (state.isGone()) {
-                    map.withdraw(client); // a removal would leave a trace of every visit
+                    HandleInternals.withdraw(map, client); // a removal would leave a trace of every visit
                 } else {
                     map.put(client, Map.entry(state.clock(), state.json()), LEASE);
                 }

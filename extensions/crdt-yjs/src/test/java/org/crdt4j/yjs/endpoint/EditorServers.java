@@ -173,7 +173,7 @@ abstract class EditorServers implements AutoCloseable {
         @Override
         void closeData(int server) {
             Replica next = replicas[(server + 1) % COUNT];
-            if (next.isOpen()) {
+            if (next.parts().isOpen()) {
                 send(replicas[server], next);
             }
             replicas[server].close();

@@ -160,7 +160,7 @@ final class OrdinaryUsersTest {
 
     @Test
     void nodeWithoutTheDataOfItsCluster_synchronisesNobody() {
-        Subscription joining = replica.succession().hasDataWhen(() -> false);
+        Subscription joining = replica.parts().succession().hasDataWhen(() -> false);
         Page ann = new Page(
                 YEditors.builder(replica).access(request -> YGrant.write("ann")).build(), "notes", "");
         ann.type("!");

@@ -44,7 +44,7 @@ final class HeldWrites {
         this.hasData = hasData;
         this.threads = threads;
         this.writer = writer;
-        isOver = hasData.getAsBoolean() || replica.succession().isEphemeral();
+        isOver = hasData.getAsBoolean() || replica.parts().succession().isEphemeral();
     }
 
     /** Keeps the name of a cache and its invalidated groups for later, or returns false if the caller may write them now. */
@@ -71,7 +71,7 @@ final class HeldWrites {
 
     /* Returns the nanoseconds until the next round. After an error, that round finds all that has not been written. */
     private long poll() {
-        if (replica.isOpen() && !mayWrite()) {
+        if (replica.parts().isOpen() && !mayWrite()) {
             return PAUSE.toNanos();
         }
         for (Map.Entry<String, Set<Integer>> held = nextOrEnd(); held != null; held = nextOrEnd()) {
@@ -100,12 +100,12 @@ final class HeldWrites {
             writer.accept(cache, groups);
         } catch (RuntimeException refusal) {
             if (Shortage.isCauseOf(refusal)
-                    && replica.isOpen()
+                    && replica.parts().isOpen()
                     && replica.storageFailure().isEmpty()) {
                 throw refusal;
             }
             LOGGER.log(
-                    replica.isOpen() ? Level.WARNING : Level.DEBUG,
+                    replica.parts().isOpen() ? Level.WARNING : Level.DEBUG,
                     "the evictions of the cache " + cache
                             + " that have waited for the data of the node cannot be sent; other"
                             + " instances may serve old values until crdt4j.cache.time-to-live has passed, unless you clear that cache",

@@ -152,7 +152,7 @@ final class CallbackScenarios {
             List<Long> numbers = new CopyOnWriteArrayList<>();
             a.onPush(b::receive);
             b.onPush(a::receive);
-            a.onLocalEvent(event -> numbers.add(event.last()));
+            a.parts().onLocalEvent(event -> numbers.add(event.last()));
             if (listens) {
                 a.onChange("", change -> b.set("s").size());
                 b.onChange("", change -> a.set("s").size());

@@ -242,7 +242,7 @@ final class Kinds {
             Kind.of(
                     "document",
                     ReplicaObjects::document,
-                    (h, n) -> h.update(Order.class, old -> next(old, n)),
+                    (h, n) -> h.updateOrCreate(Order.class, old -> next(old, n)),
                     h -> h.delete(),
                     h -> h.read(Order.class),
                     h -> h.find(Order.class),

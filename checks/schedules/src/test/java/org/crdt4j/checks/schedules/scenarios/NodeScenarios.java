@@ -66,8 +66,9 @@ final class NodeScenarios {
                             assertTrue(b.set("s").contains(0), "awaitData has returned before the data");
                             assertEquals(
                                     0,
-                                    b.readTogether(() ->
-                                            b.counter("z").value() - b.set("s").size()),
+                                    b.parts()
+                                            .readTogether(() -> b.counter("z").value()
+                                                    - b.set("s").size()),
                                     "a part of a transaction");
                         });
                 assertEquals(kind.in(a, "x").read(0), kind.in(b, "x").read(0), "at the peer");

@@ -148,7 +148,9 @@ final class ObjectScenarios {
                         old.write(1000);
                         for (int which = 0; which < kind.reads().size(); which++) {
                             assertEquals(
-                                    replica.readTogether(read(kind, replica, which)), old.read(which), "own write");
+                                    replica.parts().readTogether(read(kind, replica, which)),
+                                    old.read(which),
+                                    "own write");
                         }
                         assertTrue(
                                 replica.names().contains("x")

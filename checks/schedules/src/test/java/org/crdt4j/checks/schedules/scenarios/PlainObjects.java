@@ -191,7 +191,7 @@ record PlainObjects(Use use) implements Planner {
                     ObservedRemoveMap.<Integer, AddWinsSet<Integer>, DotMap<Integer, DotSet>, SetChange<Integer>>of(
                             AddWinsSet.type()),
                     (o, n) -> o.update(n % 2 == 0 ? 0 : n, set -> set.add(n))),
-            of(Document.type(), (o, n) -> o.update(Kinds.Order.class, old -> Kinds.next(old, n))),
+            of(Document.type(), (o, n) -> o.updateOrCreate(Kinds.Order.class, old -> Kinds.next(old, n))),
             of(Text.type(), (o, n) -> {
                 o.insert(n * 7919 % (o.length() + 1), "text " + n);
                 o.delete(o.length() / 2, o.length() / 2 + 1);

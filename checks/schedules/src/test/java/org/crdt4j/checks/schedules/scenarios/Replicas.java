@@ -32,6 +32,7 @@ final class Replicas {
     static ReplicaBuilder builder(long number) {
         return Replica.builder("r" + number)
                 .random(new Random(number))
+                .parts()
                 .id(ReplicaId.of(number))
                 .ticker(() -> 0)
                 .time(Clock.fixed(NOW, ZoneOffset.UTC));

@@ -124,7 +124,8 @@ public final class InitialContent {
         /* The clock of a draft stands still, but it accepts the same given times as this replica. */
         settings.maxSkew(
                 Duration.ofMillis(state.settings().clock().latestAcceptable().millis()));
-        try (Replica draft = settings.id(InitialIds.SHARED).time(Clocks.EPOCH).open()) {
+        try (Replica draft =
+                settings.parts().id(InitialIds.SHARED).time(Clocks.EPOCH).open()) {
             draft.update(content);
             for (ObjectEntry<?, ?, ?> entry : ReplicaHost.of(draft)
                     .atomically(() ->

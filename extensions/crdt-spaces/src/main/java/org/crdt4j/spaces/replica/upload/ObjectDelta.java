@@ -15,7 +15,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
-import org.crdt4j.document.Field;
+import org.crdt4j.document.FieldName;
 import org.crdt4j.document.Kind;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.types.NestedStores;
@@ -112,7 +112,7 @@ final class ObjectDelta<T extends Crdt<D, C>, D extends Delta<D>, C> {
         DotStore<?> store = causal.store();
         for (String name : path) {
             DotStore<?> field =
-                    store instanceof DotMap<?, ?> fields ? fields.get(new Field(name, Kind.DOCUMENT)) : null;
+                    store instanceof DotMap<?, ?> fields ? fields.get(new FieldName(name, Kind.DOCUMENT)) : null;
             if (field == null) {
                 return false;
             }

@@ -41,6 +41,7 @@ class EarlierValuesTest {
 
     private static Replica open(int id) {
         return Replica.builder("r" + id)
+                .parts()
                 .id(ReplicaId.of(id))
                 .time(() -> Instant.EPOCH)
                 .open();

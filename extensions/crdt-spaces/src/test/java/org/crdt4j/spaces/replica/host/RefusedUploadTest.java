@@ -43,9 +43,10 @@ class RefusedUploadTest {
     private static final ReplicaId SENDER = ReplicaId.of(3);
     private static final Codec CODEC = Codec.standard();
 
-    private final Replica server = Replica.builder("server").id(ReplicaId.of(1)).open();
-    private final Replica victim = Replica.builder("victim").id(VICTIM).open();
-    private final Replica sender = Replica.builder("sender").id(SENDER).open();
+    private final Replica server =
+            Replica.builder("server").parts().id(ReplicaId.of(1)).open();
+    private final Replica victim = Replica.builder("victim").parts().id(VICTIM).open();
+    private final Replica sender = Replica.builder("sender").parts().id(SENDER).open();
     private final List<byte[]> sent = new ArrayList<>();
     private final List<Object> heard = new ArrayList<>();
 
@@ -134,7 +135,7 @@ class RefusedUploadTest {
 
     @Test
     void handover() {
-        sender.succession().handOver(server.id());
+        sender.parts().succession().handOver(server.id());
         assertRefused(CorruptDataException.class, "object of the library");
     }
 

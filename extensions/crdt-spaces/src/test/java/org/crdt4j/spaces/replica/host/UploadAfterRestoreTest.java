@@ -15,6 +15,7 @@ final class UploadAfterRestoreTest {
 
     private static Replica open(int id) {
         return Replica.builder("r" + id)
+                .parts()
                 .id(ReplicaId.of(id))
                 .recentEventBytes(0)
                 .open();

@@ -47,6 +47,7 @@ class UploadTest {
 
     private static Replica open(int id, LongSupplier ahead) {
         return Replica.builder("r" + id)
+                .parts()
                 .id(ReplicaId.of(id))
                 .time(() -> Instant.ofEpochMilli(1_700_000_000_000L + ahead.getAsLong()))
                 .open();
@@ -63,7 +64,7 @@ class UploadTest {
 
     private Replica resumed(Replica replica) {
         Replica loaded = reloaded(replica, 99);
-        assertTrue(loaded.succession().resume(replica.id(), 1));
+        assertTrue(loaded.parts().succession().resume(replica.id(), 1));
         return loaded;
     }
 
@@ -366,7 +367,7 @@ class UploadTest {
     @Test
     void eventsOnObjectsOfTheLibrary_areLeftOut() {
         client.counter("n").increment();
-        client.succession().handOver(ReplicaId.of(8));
+        client.parts().succession().handOver(ReplicaId.of(8));
         client.counter("n").increment();
 
         send(ReplicaHost.of(client).sending().upload(server.version(), PART), server, id -> true, serverLog);

@@ -9,13 +9,13 @@ import java.util.Objects;
  * @param <S> the states
  * @param <M> what replicas send to each other: deltas or operations
  */
-public abstract sealed class TypeDescriptor<S extends Delta<S>, M> permits CausalType, LatticeType, OpType {
+public abstract sealed class CrdtDescriptor<S extends Delta<S>, M> permits CausalType, LatticeType, OpType {
 
     private final String name;
     private final S bottom;
     private final WireFormat<M> format;
 
-    TypeDescriptor(String name, S bottom, WireFormat<M> format) {
+    CrdtDescriptor(String name, S bottom, WireFormat<M> format) {
         this.name = Objects.requireNonNull(name, "name");
         this.bottom = Objects.requireNonNull(bottom, "bottom");
         this.format = Objects.requireNonNull(format, "format");

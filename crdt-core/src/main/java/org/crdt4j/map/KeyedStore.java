@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * absent
  */
 @InternalApi
-public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
-        implements DotStore<KeyStore<S>>, Reissuable<KeyStore<S>>, Reissuable.Wrapper {
+public record KeyedStore<S extends DotStore<S>>(DotSet alive, S child)
+        implements DotStore<KeyedStore<S>>, Reissuable<KeyedStore<S>>, Reissuable.Wrapper {
 
     @Override
     public boolean isEmpty() {
@@ -43,12 +43,12 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
     }
 
     @Override
-    public KeyStore<S> bottom() {
-        return new KeyStore<>(DotSet.empty(), child.bottom());
+    public KeyedStore<S> bottom() {
+        return new KeyedStore<>(DotSet.empty(), child.bottom());
     }
 
     @Override
-    public KeyStore<S> self() {
+    public KeyedStore<S> self() {
         return this;
     }
 
@@ -66,42 +66,42 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
     }
 
     @Override
-    public KeyStore<S> join(KeyStore<S> other, JoinScope scope) {
+    public KeyedStore<S> join(KeyedStore<S> other, JoinScope scope) {
         return with(alive.join(other.alive, scope), child.join(other.child, scope));
     }
 
-    private KeyStore<S> with(DotSet newAlive, S newChild) {
-        return newAlive == alive && newChild == child ? this : new KeyStore<>(newAlive, newChild);
+    private KeyedStore<S> with(DotSet newAlive, S newChild) {
+        return newAlive == alive && newChild == child ? this : new KeyedStore<>(newAlive, newChild);
     }
 
     @Override
-    public KeyStore<S> since(DotCover seen) {
+    public KeyedStore<S> since(DotCover seen) {
         return with(alive.since(seen), child.since(seen));
     }
 
     @Override
-    public KeyStore<S> within(DotCover window) {
+    public KeyedStore<S> within(DotCover window) {
         return with(alive.within(window), child.within(window));
     }
 
     @Override
-    public KeyStore<S> removed() {
+    public KeyedStore<S> removed() {
         return with(DotSet.empty(), child.removed());
     }
 
     @InternalApi
     @Override
-    public KeyStore<S> placeholders() {
+    public KeyedStore<S> placeholders() {
         return with(DotSet.empty(), child.placeholders());
     }
 
     @Override
-    public KeyStore<S> removal() {
+    public KeyedStore<S> removal() {
         return with(DotSet.empty(), child.removal());
     }
 
     @Override
-    public KeyStore<S> united(KeyStore<S> other, Reissue events) {
+    public KeyedStore<S> united(KeyedStore<S> other, Reissue events) {
         return with(alive.united(other.alive, events), child.united(other.child, events));
     }
 
@@ -119,11 +119,11 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
      * <p>An edit of a nested document has no dot for its key. It gets one if it is to be read alone, or if it brings initial content with it.
      */
     @Override
-    public KeyStore<S> reissued(Versions<KeyStore<S>> at, Reissuing edit) {
-        S content = edit.of(child, at.map(KeyStore::child));
+    public KeyedStore<S> reissued(Versions<KeyedStore<S>> at, Reissuing edit) {
+        S content = edit.of(child, at.map(KeyedStore::child));
         if (edit.purpose() == Reissuing.Purpose.SET_ASIDE && !alive.isEmpty() && !KeyRole.WRITTEN.isIn(this)) {
             boolean isChanged = KeyRole.ADDED_LATER.isIn(this) || edit.hasNew(child);
-            return new KeyStore<>(
+            return new KeyedStore<>(
                     isChanged && at.present().alive.isEmpty() ? DotSet.of(edit.addUnnamed()) : DotSet.empty(), content);
         }
         if (at.present().isEmpty() && KeyRole.NEEDED.isIn(this)) {
@@ -131,24 +131,24 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
         }
         if (alive.isEmpty() && at.present().isEmpty() && edit.hasNew(child)) {
             if (edit.purpose() == Reissuing.Purpose.SET_ASIDE) {
-                return new KeyStore<>(DotSet.of(edit.addUnnamed()), content);
+                return new KeyedStore<>(DotSet.of(edit.addUnnamed()), content);
             } else if (edit.hasDefaults(at.before().alive)) {
                 DotSet initial = at.after().alive;
-                return new KeyStore<>(
+                return new KeyedStore<>(
                         edit.withDefaults(initial, new Versions<>(DotSet.empty(), DotSet.empty(), initial)), content);
             }
         }
         if (edit.purpose() != Reissuing.Purpose.HOLD_BACK || alive.isEmpty()) {
-            return new KeyStore<>(alive.reissued(at.map(KeyStore::alive), edit), content);
+            return new KeyedStore<>(alive.reissued(at.map(KeyedStore::alive), edit), content);
         }
         boolean isCreated =
                 at.present().alive.isEmpty() && edit.keeps(!at.after().alive.isEmpty());
-        return new KeyStore<>(isCreated ? alive.added(alive, edit) : DotSet.empty(), content);
+        return new KeyedStore<>(isCreated ? alive.added(alive, edit) : DotSet.empty(), content);
     }
 
     @InternalApi
     @Override
-    public KeyStore<S> renamedBy(EventRenaming renaming, @Nullable KeyStore<S> before) {
+    public KeyedStore<S> renamedBy(EventRenaming renaming, @Nullable KeyedStore<S> before) {
         return with(alive.renamedBy(renaming, null), renaming.of(child, before == null ? null : before.child));
     }
 
@@ -165,18 +165,18 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
     }
 
     @Override
-    public KeyStore<S> revived(KeyStore<S> earlier, Revival revival, Reissue events) {
+    public KeyedStore<S> revived(KeyedStore<S> earlier, Revival revival, Reissue events) {
         return with(alive.revived(earlier.alive, revival, events), child.revived(earlier.child, revival, events));
     }
 
     @Override
-    public KeyStore<S> retimed(Retiming writes) {
+    public KeyedStore<S> retimed(Retiming writes) {
         return with(DotSet.empty(), child.retimed(writes));
     }
 
     @InternalApi
     @Override
-    public boolean needsForgotten(KeyStore<S> present, DotCover seen, Forgotten forgotten) {
+    public boolean needsForgotten(KeyedStore<S> present, DotCover seen, Forgotten forgotten) {
         return child.needsForgotten(present.child, seen, forgotten);
     }
 
@@ -186,18 +186,18 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child)
      * @param <S> the store of the child
      * @param child how the store of the child is written
      */
-    public static <S extends DotStore<S>> WireFormat<KeyStore<S>> format(WireFormat<S> child) {
+    public static <S extends DotStore<S>> WireFormat<KeyedStore<S>> format(WireFormat<S> child) {
         WireFormat<DotSet> alive = WireFormat.dotSet();
         return new WireFormat<>() {
             @Override
-            public void write(KeyStore<S> store, WireOutput out) {
+            public void write(KeyedStore<S> store, WireOutput out) {
                 alive.write(store.alive, out);
                 child.write(store.child, out);
             }
 
             @Override
-            public KeyStore<S> read(WireInput in) {
-                return new KeyStore<>(alive.read(in), child.read(in));
+            public KeyedStore<S> read(WireInput in) {
+                return new KeyedStore<>(alive.read(in), child.read(in));
             }
         };
     }
