@@ -85,6 +85,11 @@ final class JobsApp implements AutoCloseable {
         return serve(codecWithStamp(), limits -> {});
     }
 
+    /** Starts a server that takes large messages, and lets no client change the price of a job. */
+    Spaces serverWithOnlyTheRule() {
+        return serve(Codec.standard(), limits -> limits.rule(UploadRule.readOnly("job/", Job.class, "price")));
+    }
+
     private Spaces serve(Codec codec, Consumer<SpaceEndpoint.Builder<String>> limits) {
         Spaces spaces = open(builder("server").codec(codec));
         SpaceEndpoint.Builder<String> clients = SpaceEndpoint.builder(

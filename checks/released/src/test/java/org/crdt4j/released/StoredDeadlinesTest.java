@@ -22,7 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Opens the file that {@link DeadlinesProgram} wrote with the jars of a release; never change it. */
 @ParameterizedClass
 @ValueSource(
-        strings = {"0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0"})
+        strings = {
+            "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"
+        })
 final class StoredDeadlinesTest {
     @Parameter
     String release;

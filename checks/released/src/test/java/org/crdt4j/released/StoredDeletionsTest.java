@@ -34,7 +34,7 @@ final class StoredDeletionsTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.3.0", "1.4.0"})
+    @ValueSource(strings = {"1.3.0", "1.4.0", "2.0.0"})
     void recordsInAReplica_refuseTheOldCopies(String release) throws IOException {
         Recordings.unzip(release + "-deletions.zip", directory);
         try (Replica replica = DeletionsProgram.openReplica(directory);
@@ -47,7 +47,7 @@ final class StoredDeletionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.3.0", "1.4.0"})
+    @ValueSource(strings = {"1.3.0", "1.4.0", "2.0.0"})
     void recordsInSqlite_refuseTheOldCopies(String release) throws IOException {
         Recordings.unzip(release + "-deletions.zip", directory);
         try (Spaces spaces = DeletionsProgram.openSpaces(directory);
@@ -58,7 +58,7 @@ final class StoredDeletionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "1.4.0")
+    @ValueSource(strings = {"1.4.0", "2.0.0"})
     void recordsInPostgres_refuseTheOldCopies(String release) throws IOException {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         Recordings.unzip(release + "-deletions.zip", directory);

@@ -122,6 +122,12 @@ final class StoredDirectoriesTest {
                 "1.4.0-killed",
                 "1.4.0-torn",
                 "1.4.0-pieces",
+                "2.0.0-clean",
+                "2.0.0-crashed",
+                "2.0.0-generations",
+                "2.0.0-killed",
+                "2.0.0-torn",
+                "2.0.0-pieces",
                 "0.3.0-compacted",
                 "0.4.0-compacted",
                 "0.5.0-compacted",
@@ -134,7 +140,8 @@ final class StoredDirectoriesTest {
                 "1.1.0-compacted",
                 "1.2.0-compacted",
                 "1.3.0-compacted",
-                "1.4.0-compacted"
+                "1.4.0-compacted",
+                "2.0.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         Recordings.unzip(name + ".zip", directory);

@@ -31,7 +31,7 @@ final class StoredFencesTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.2.0", "1.3.0", "1.4.0"})
+    @ValueSource(strings = {"1.2.0", "1.3.0", "1.4.0", "2.0.0"})
     void serverAcceptsAndRefusesUploads_andTheFenceGetsALaterTime(String release) throws IOException {
         Recordings.unzip(release + "-devices.zip", directory);
         Instant recorded = timeOfTheFence();

@@ -35,7 +35,8 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
             Map.entry(ReleasedVersion.V1_1_0, Instant.parse("2021-01-04T00:00:00Z")),
             Map.entry(ReleasedVersion.V1_2_0, Instant.parse("2021-01-05T00:00:00Z")),
             Map.entry(ReleasedVersion.V1_3_0, Instant.parse("2021-01-05T00:00:00Z")),
-            Map.entry(ReleasedVersion.V1_4_0, Instant.parse("2021-01-06T00:00:00Z")));
+            Map.entry(ReleasedVersion.V1_4_0, Instant.parse("2021-01-06T00:00:00Z")),
+            Map.entry(ReleasedVersion.V2_0_0, Instant.parse("2021-01-10T00:00:00Z")));
 
     @Test
     void refusedWork_isReadable_andIsNotSentToAServerWithoutTheRule() throws Exception {

@@ -44,7 +44,7 @@ final class StoredSkippedOffsetsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0"})
+    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"})
     void countContinuesBehindTheSkippedOffsets(String release, @TempDir Path directory) throws IOException {
         Recordings.unzip(release + "-skipped.zip", directory);
         for (int start = 0; start < 2; start++) {

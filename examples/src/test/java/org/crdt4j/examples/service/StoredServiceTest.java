@@ -83,7 +83,9 @@ final class StoredServiceTest {
                 "1.3.0-sqlite",
                 "1.3.0-postgresql",
                 "1.4.0-sqlite",
-                "1.4.0-postgresql"
+                "1.4.0-postgresql",
+                "2.0.0-sqlite",
+                "2.0.0-postgresql"
             })
     void openOrdersAreFinished_andNoLetterIsSentTwice(String recording, @TempDir Path directory) throws Exception {
         now = STOP.plusSeconds(1);

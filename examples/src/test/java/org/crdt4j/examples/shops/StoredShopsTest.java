@@ -50,7 +50,7 @@ final class StoredShopsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0"})
+    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"})
     void openOrdersAreShipped_andNoLetterIsSentTwice(String release) throws Exception {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         String url = PostgresCluster.shared().newSchema();

@@ -27,6 +27,7 @@ import org.crdt4j.op.OpGrowOnlyCounter;
 import org.crdt4j.op.SourcePartition;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,7 +67,7 @@ final class StoredMarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0"})
+    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"})
     void reader_continuesTheCount_andKeepsTheStartOfItsGroup(String release, @TempDir Path directory) throws Exception {
         useTopicOf(release);
         Path export = Files.write(directory.resolve("export"), resource(release + "-counter.bin"));
@@ -90,7 +91,7 @@ final class StoredMarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0"})
+    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"})
     void counter_knowsItsTopic_andTellsAnotherFromIt(String release, @TempDir Path directory) throws Exception {
         useTopicOf(release);
         Path export = Files.write(directory.resolve("export"), resource(release + "-counter.bin"));
@@ -99,6 +100,21 @@ final class StoredMarksTest {
 
             check(Uuid.fromString(mark(release).get(2)), replica);
             assertThrows(KafkaObjectsException.class, () -> check(new Uuid(7, 7), replica));
+        }
+    }
+
+    @Test
+    void counter_knowsTheOffsetAtWhichItBegan(@TempDir Path directory) throws Exception {
+        useTopicOf("2.0.0");
+        Path export = Files.write(directory.resolve("export"), resource("2.0.0-counter.bin"));
+        try (Replica replica = Replica.builder("shop").open()) {
+            assertEquals(List.of(), replica.importFrom(export));
+            var start = new StoredStart(
+                    replica.operations("sold", OpGrowOnlyCounter.type()), new SourcePartition(topic, 0));
+
+            assertEquals(4, start.get().orElseThrow());
+            start.store(20);
+            assertThrows(KafkaObjectsException.class, start::check);
         }
     }
 

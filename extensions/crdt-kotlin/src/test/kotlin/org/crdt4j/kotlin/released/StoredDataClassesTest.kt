@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource
  * jars; never change it. If this test fails, users lose data.
  */
 @ParameterizedClass
-@ValueSource(strings = ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0"])
+@ValueSource(strings = ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"])
 class StoredDataClassesTest(private val release: String) {
     private val replica = Replica.builder("today").codec(CODEC).open()
 
