@@ -2,19 +2,16 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.released.ReleasedVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A replica of today beside one of the release 1.4.0, which refuses future times and writes its own again when its clock is set back. */
+/** A replica of today beside one of the last release. Each takes the writes of the other, whatever their times are. */
 @Tag("slow")
 final class ClocksBesideAReleaseTest {
 
@@ -90,7 +87,7 @@ final class ClocksBesideAReleaseTest {
 
     @Test
     void rightClocks_letTheLaterWriteWin() {
-        Peer old = ReleasedVersion.V1_4_0.start(Peer.class, Program.class);
+        Peer old = ReleasedVersion.last().start(Peer.class, Program.class);
         old.put("tea", 1);
         today.put("milk", 1);
         old.setClock(START + 1_000);
@@ -103,8 +100,8 @@ final class ClocksBesideAReleaseTest {
     }
 
     @Test
-    void fastReleasedPeer_isAcceptedAtOnce_andSoAreTheWritesThatItMakesAgain() {
-        Peer old = ReleasedVersion.V1_4_0.start(Peer.class, Program.class);
+    void fastReleasedPeer_isAcceptedAtOnce_andWritesNothingAgainWhenItsClockIsCorrected() {
+        Peer old = ReleasedVersion.last().start(Peer.class, Program.class);
         old.setClock(START + DAY);
         old.put("tea", 1);
         old.put("milk", 1);
@@ -117,19 +114,11 @@ final class ClocksBesideAReleaseTest {
     }
 
     @Test
-    void fastPeerOfToday_isToldOfTheRefusal_andGetsThroughWhenItsTimeHasCome() {
-        Peer old = ReleasedVersion.V1_4_0.start(Peer.class, Program.class);
-        List<Refusal> told = new ArrayList<>();
-        today.replica.onRefusedByPeer(told::add);
+    void fastPeerOfToday_isAcceptedAtOnce() {
+        Peer old = ReleasedVersion.last().start(Peer.class, Program.class);
         today.setClock(START + DAY);
         today.put("tea", 1);
-        exchange(old);
-        assertEquals(Map.of(), old.prices());
-        assertTrue(assertInstanceOf(LimitExceededException.class, told.get(0).reason())
-                .isAboutClocks());
 
-        old.setClock(START + DAY);
-        exchange(old);
         assertAgreed(Map.of("tea", 1), old);
     }
 }

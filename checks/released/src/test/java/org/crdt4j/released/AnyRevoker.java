@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.released;
 
-/** A server for editors that can revoke access, with the classes of any release from 1.4.0 on. It is started once. */
+/** A server for editors that can revoke access, with the classes of today or of the last release. It is started once. */
 public interface AnyRevoker extends AutoCloseable {
 
     /** Starts the server on spaces in a PostgreSQL schema, and returns its port. */

@@ -20,7 +20,7 @@ final class DeletedRecordsAcrossVersionsTest {
             new BoatProgram(), new BoatProgram(), ReleasedVersion.last().start(AnyBoat.class, BoatProgram.class));
 
     @Test
-    void allAgree_onlyADeletionHidesTheRecord_andEditsOfTodayLeaveNoHalf() {
+    void allAgree_onlyADeletionHidesTheRecord_andEditsLeaveNoHalf() {
         for (int seed = 0; seed < Math.max(300, Scale.of(300)); seed++) {
             int writers = 2 + seed % 2;
             boolean isDeleted = play(new SplittableRandom(seed), writers);
@@ -31,7 +31,7 @@ final class DeletedRecordsAcrossVersionsTest {
             }
             if (!isDeleted) {
                 assertTrue(shown.get(0).contains("name=Gull"), "seed " + seed + ": " + shown);
-            } else if (writers == 2) {
+            } else {
                 assertEquals(List.of("absent", "exists: false"), shown.subList(0, 2), "seed " + seed);
             }
         }

@@ -124,6 +124,7 @@ final class DeletionsElsewhereTest {
     }
 
     @Test
+    @Tag("older")
     void nameThatAJobOf140HasDeleted_canBeUsedAgain() throws Exception {
         runWithoutYjs(Jvm.of(Job.class).preferring(ReleasedVersion.V1_4_0.jars()));
 

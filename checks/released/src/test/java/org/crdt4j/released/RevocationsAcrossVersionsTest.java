@@ -12,7 +12,7 @@ import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server of 1.4.0, which only knows the signal for a change of access, works beside one of today's version. */
+/** Servers of the last release and of today's version obey each other's changes of access. */
 final class RevocationsAcrossVersionsTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -22,7 +22,7 @@ final class RevocationsAcrossVersionsTest {
     void revocation_closesThePagesOfTheOtherVersion(boolean oldRevokes) {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         String url = PostgresCluster.shared().newSchema();
-        try (AnyRevoker old = ReleasedVersion.V1_4_0.start(AnyRevoker.class, RevokerProgram.class);
+        try (AnyRevoker old = ReleasedVersion.last().start(AnyRevoker.class, RevokerProgram.class);
                 AnyRevoker today = new RevokerProgram()) {
             int oldPort = old.serve("old", url);
             int todaysPort = today.serve("today", url);
@@ -32,9 +32,11 @@ final class RevocationsAcrossVersionsTest {
             WebSocket plans = open(serving, oldRevokes ? todaysPort : oldPort, "plans");
             serving.refuseAll();
 
-            revokeUntilClosed(revoking, "notes", serving, "notes");
+            revoking.accessChangedEverywhere("notes");
+            Waiting.untilEqual(0, () -> serving.sessions("notes"));
             assertEquals(1, serving.sessions("plans"));
-            revokeUntilClosed(revoking, "", serving, "plans");
+            revoking.accessChangedEverywhere("");
+            Waiting.untilEqual(0, () -> serving.sessions("plans"));
             notes.abort();
             plans.abort();
         }
@@ -48,13 +50,5 @@ final class RevocationsAcrossVersionsTest {
         Waiting.forResult(socket.sendBinary(ByteBuffer.wrap(emptyStateVector), true));
         Waiting.until("the page of " + document, () -> server.sessions(document) == 1);
         return socket;
-    }
-
-    /* A signal is lost if the other server has not begun to listen yet. */
-    private static void revokeUntilClosed(AnyRevoker revoking, String name, AnyRevoker serving, String document) {
-        Waiting.until("the end of the page of " + document, () -> {
-            revoking.accessChangedEverywhere(name);
-            return serving.sessions(document) == 0;
-        });
     }
 }

@@ -7,7 +7,7 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.endpoint.YGrant;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Uses only the API of release 1.4.0. */
+/** Uses only the API of the last release. */
 public final class RevokerProgram implements AnyRevoker {
 
     private volatile YGrant grant = YGrant.write("ann");

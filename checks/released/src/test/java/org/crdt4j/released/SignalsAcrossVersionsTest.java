@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Today's version notifies on a private channel, which 1.4.0 does not know. Each process still hears each message once. */
+/** Processes of the last release and of today's version hear each message of the others once. */
 @Tag("slow")
 @ParameterizedClass
 @MethodSource("releases")
@@ -70,16 +70,5 @@ final class SignalsAcrossVersionsTest extends DatabaseOfServers {
         start(false);
 
         assertAllHearEachOther();
-    }
-
-    @Test
-    void jobOfTheRelease_isHeardAlthoughItClosesAtOnce() {
-        AnySignaller today = start(true);
-
-        try (AnySignaller job = start(false)) {
-            job.signal("last word");
-        }
-
-        Waiting.untilEqual(List.of("last word"), today::heard);
     }
 }

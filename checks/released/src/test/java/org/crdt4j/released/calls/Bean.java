@@ -2,11 +2,8 @@
 package org.crdt4j.released.calls;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.crdt4j.codec.Codec;
@@ -86,9 +83,6 @@ class Bean {
 
     /** Has a transient cache, which an edit clears. */
     static final class Caching extends Bean {
-        /* Release 1.4.0 refers weakly to its copies of such a bean, and stores one without a cache once they are collected. */
-        static final Set<Caching> KEPT = Collections.newSetFromMap(new IdentityHashMap<>());
-
         final transient List<String> cache = new ArrayList<>();
 
         List<String> getWords() {
@@ -107,7 +101,6 @@ class Bean {
 
         @Override
         public String toString() {
-            KEPT.add(this);
             return cache.isEmpty() ? super.toString() : "<" + text + " cached " + cache.get(0) + ">";
         }
     }

@@ -104,11 +104,8 @@ final class SavedPair implements Pair {
         return HexFormat.of().formatHex(messageIn(codec.save(objects.get(side))));
     }
 
-    /* Release 1.4.0 saves the bare message, also as a snapshot. Later ones put it into a row without a writer, as wire-format.md describes it. */
+    /* Saved bytes and snapshots are a row without a writer, as wire-format.md describes it. */
     static byte[] messageIn(byte[] saved) {
-        if (saved[0] != 2) {
-            return saved;
-        }
         boolean hasClasses = (saved[1] & 4) != 0;
         int start = hasClasses ? 2 + Integer.BYTES + ByteBuffer.wrap(saved).getInt(2) : 2;
         return Arrays.copyOfRange(saved, start, saved.length - Integer.BYTES);

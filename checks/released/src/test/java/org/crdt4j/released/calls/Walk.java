@@ -71,7 +71,6 @@ final class Walk {
 
     private void prepare() {
         Bean.CALLS.clear();
-        Bean.Caching.KEPT.clear();
         if (isForm && pair.object(0) instanceof Text text) {
             text.append(Prose.START);
         } else if (isForm) {
