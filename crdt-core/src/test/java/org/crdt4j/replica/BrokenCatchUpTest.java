@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
@@ -26,7 +25,6 @@ final class BrokenCatchUpTest {
     private static final int ENOUGH_LINKS = 7;
 
     private final Replica shop = builder("shop").open();
-    private UnaryOperator<Message.Pull> readingOfPulls = pull -> pull;
     private int rowsLeft;
 
     private static ReplicaBuilder builder(String name) {
@@ -60,9 +58,7 @@ final class BrokenCatchUpTest {
         } else if (message instanceof Message.RangeRows range) {
             rowsLeft -= range.rows().size();
         }
-        Iterator<byte[]> replies = to.receive(
-                        message instanceof Message.Pull pull ? Talk.encode(readingOfPulls.apply(pull)) : bytes)
-                .replies();
+        Iterator<byte[]> replies = to.receive(bytes).replies();
         while (rowsLeft > 0 && replies.hasNext()) {
             deliver(replies.next(), to, from);
         }
@@ -120,19 +116,6 @@ final class BrokenCatchUpTest {
             connect(shop, peer, ROWS_OF_A_LINK);
         }
         assertEquals(1, peer.stats().scansCompleted());
-        assertCaughtUp(peer);
-    }
-
-    @Test
-    void senderThatAnswersWithEvents_asTheLastReleaseDoes_isAskedForThemAll() {
-        readingOfPulls = pull -> new Message.Pull(pull.version(), pull.scan(), pull.beyond());
-        Replica peer = builder("peer").open();
-        IntStream.range(0, ORDERS).forEach(page -> shop.counter("page/" + page).increment());
-        connect(shop, peer, ROWS_OF_A_LINK);
-        for (int link = 0; link < 3; link++) {
-            shop.counter("visits").increment();
-            connect(shop, peer, Integer.MAX_VALUE);
-        }
         assertCaughtUp(peer);
     }
 

@@ -28,8 +28,6 @@ public record RefusalNotice(ReplicaId by, String object, VersionVector events, K
 
     /** The refusals that a writer has to act on. Replicas resolve those about identities themselves. */
     public enum Kind {
-        /** Only the release 1.4.0 and earlier ones refuse the times of a peer. */
-        CLOCKS(1),
         LIMIT(2),
         INCOMPATIBLE(3),
         CORRUPT(4);
@@ -63,7 +61,6 @@ public record RefusalNotice(ReplicaId by, String object, VersionVector events, K
         /** Creates an exception of this kind. */
         public CrdtException exception(String message) {
             return switch (this) {
-                case CLOCKS -> LimitExceededException.ofClocks(message);
                 case LIMIT -> new LimitExceededException(message);
                 case INCOMPATIBLE -> new IncompatibleTypeException(message);
                 case CORRUPT -> new CorruptDataException(message);

@@ -22,9 +22,6 @@ final class Resumption {
     /* what pulls have listed; an object may have a later event by the time that the answer ends */
     private CausalContext listed = CausalContext.empty();
 
-    /* A peer of 1.4.0 may answer such a pull with events, after which the version still lacks the listed ones. */
-    private boolean isAnsweredByEvents;
-
     Resumption(ReplicaState state) {
         this.state = state;
     }
@@ -35,8 +32,7 @@ final class Resumption {
      * @param version the version to send
      */
     Message.@Nullable Pull pull(VersionVector version) {
-        CausalContext arrived =
-                isAnsweredByEvents ? CausalContext.empty() : state.beyond().latestInRows();
+        CausalContext arrived = state.beyond().latestInRows();
         if (arrived.isEmpty()) {
             return null;
         }
@@ -55,11 +51,6 @@ final class Resumption {
         int[] runs = {0};
         events.forEachInterval((origin, first, last) -> runs[0]++);
         return runs[0];
-    }
-
-    /** Records whether the latest message of an answer has had events, and no rows. */
-    void noteAnswer(boolean hasEvents) {
-        isAnsweredByEvents = hasEvents;
     }
 
     /** Whether this replica has the events for which an answer has left out objects. */

@@ -19,10 +19,7 @@ final class Notifications {
 
     private static final int MAX_MESSAGE_CHARS = 4 << 20;
 
-    /** Begins the name of each sender that uses the private channel. Releases before 2.0.0 have only hexadecimal digits there. */
-    private static final String PRIVATE_SENDER = "p";
-
-    private final String sender = PRIVATE_SENDER + Long.toHexString(JdbcLease.RANDOM.nextLong());
+    private final String sender = Long.toHexString(JdbcLease.RANDOM.nextLong());
 
     /* Only the listening thread uses these. */
     private StringBuilder received = new StringBuilder();
@@ -54,11 +51,6 @@ final class Notifications {
     private static int boundary(String message, int piece) {
         int at = Math.min(message.length(), piece * PIECE_CHARS);
         return at < message.length() && Character.isLowSurrogate(message.charAt(at)) ? at - 1 : at;
-    }
-
-    /** Returns whether a piece on the public channel is the copy of one on the private channel. */
-    static boolean isCopy(String payload) {
-        return payload.startsWith(PRIVATE_SENDER);
     }
 
     /** Takes a piece. Those of this store are left out, since its listeners were told directly. */

@@ -13,28 +13,25 @@ final class Notifier {
     /**
      * Takes the {@link #parametersOf parameters} of a message, and returns how many pieces it has sent. It sends none while the queue is half
      * full, which leaves room for other applications. Asking for the usage also frees the part of the queue that all listeners have read.
-     * The statement itself looks for older releases, so a process that has just started misses nothing.
      */
     static final String NOTIFY = """
-            select count(pg_notify(channel, piece))
-            from (select ?::text union all select ?::text where {older}) channels (channel), unnest((select ?::text[])) piece
+            select count(pg_notify(?::text, piece)) from unnest((select ?::text[])) piece
             where (select set_config('synchronous_commit', 'off', true) <> '' and pg_notification_queue_usage() < 0.5)
-            """.replace("{older}", Channels.OLDER_RELEASE_RUNS);
+            """;
 
     private final Connections connections;
-    private final Channels channels;
+    private final Channel channel;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile boolean isWorking;
 
-    Notifier(Connections connections, Channels channels) {
+    Notifier(Connections connections, Channel channel) {
         this.connections = connections;
-        this.channels = channels;
+        this.channel = channel;
     }
 
     /** Returns the parameters of {@link #NOTIFY} for the pieces of a message. */
     Object[] parametersOf(String[] pieces) throws SQLException {
-        Channels.Names names = channels.names();
-        return new Object[] {names.ofPrivate(), names.ofPublic(), pieces};
+        return new Object[] {channel.name(), pieces};
     }
 
     /** Sends a message, unless the queue is half full. */

@@ -29,8 +29,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
@@ -87,34 +85,26 @@ final class PrivateChannelTest {
     }
 
     /* The token and the time of expiry are as a release before 2.0.0 leaves them. */
-    @ParameterizedTest
-    @CsvSource({
-        "is running, 7, 600, true",
-        "is late with its renewal, 7, -600, true",
-        "has just closed, 0, 600, true",
-        "has closed, 0, -1, false",
-        "was killed long ago, -7, -3601, false"
-    })
-    void publicChannel_isOpenOnlyWhileAnOlderReleaseMayRun(String state, long token, long secondsLeft, boolean isOpen)
-            throws SQLException {
+    @Test
+    void leaseOfAnOlderRelease_opensNoOtherChannel() throws SQLException {
         Heard heard = Heard.on(fixtures.direct(url));
-        execute(
-                url,
-                "insert into crdt_identity values (1, " + token + ", 0, 30000, " + Postgres.NOW + " + "
-                        + 1000 * secondsLeft + ", 0, '')");
+        execute(url, "insert into crdt_identity values (1, 7, 0, 30000, " + Postgres.NOW + " + 600000, 0, '')");
 
-        sender.signal("room", bytes("first"));
         signalAsOtherUser();
         sender.signal("room", bytes("last"));
 
         heard.await("signal room last");
-        assertEquals(
-                isOpen
-                        ? List.of("signal room first", "signal public ", "signal room last")
-                        : List.of("signal room first", "signal room last"),
-                heard.lines,
-                state);
-        assertEquals(isOpen ? 2 : 0, heardByOtherUser().size(), state);
+        assertEquals(List.of("signal room last"), heard.lines);
+        assertEquals(List.of(), heardByOtherUser());
+    }
+
+    @Test
+    void leases_haveTheFormByWhichProcessesOf200KeepTheirPublicChannelClosed() {
+        List<Lease> leases = Stream.generate(() -> sender.lease(LONG)).limit(20).toList();
+        leases.getFirst().release();
+
+        assertEquals("0", value(url, "select count(*) from crdt_identity where life & 1 = 1"));
+        assertEquals("0", value(url, "select expires from crdt_identity where life = 0"));
     }
 
     @Test

@@ -2,7 +2,6 @@
 package org.crdt4j.spaces.client;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -12,7 +11,7 @@ import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.jspecify.annotations.Nullable;
 
-/** The reasons that a client finds by itself, and the kinds of the failures and sentences that it gets. */
+/** The reasons that a client finds by itself, and the kinds of the failures that it gets. */
 final class Reasons {
 
     static final SyncReason CONNECTING = new SyncReason(Kind.CONNECTING, "the client is connecting");
@@ -44,19 +43,6 @@ final class Reasons {
             Kind.LIMIT,
             "the client has more spaces than the server allows: call deleteFromDevice() for synchronised ones");
 
-    /* The beginnings of the sentences with which servers before 2.0.0 say goodbye or refuse an upload. */
-    private static final Map<String, Kind> SENTENCES = Map.of(
-            "the server does not accept the token", Kind.LOGIN_NEEDED,
-            "the client has sent no valid token", Kind.LOGIN_NEEDED,
-            "the token is that of another user", Kind.OTHER_USER,
-            "the server is closing", Kind.NO_NETWORK,
-            "the server has failed", Kind.SERVER_CANNOT_STORE,
-            "a user may have ", Kind.LIMIT,
-            "a message may have ", Kind.LIMIT,
-            "the client sends too fast", Kind.LIMIT,
-            "the space takes more than ", Kind.LIMIT,
-            "an upload may have ", Kind.LIMIT);
-
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int MAX_CAUSES = 20;
@@ -70,12 +56,7 @@ final class Reasons {
 
     /** Returns the reason for a sentence that a server has sent without a kind. */
     static SyncReason ofServer(String sentence) {
-        Kind kind = SENTENCES.entrySet().stream()
-                .filter(known -> sentence.startsWith(known.getKey()))
-                .map(Map.Entry::getValue)
-                .findAny()
-                .orElse(Kind.OTHER);
-        return new SyncReason(kind, PrintableText.escape(sentence));
+        return new SyncReason(Kind.OTHER, PrintableText.escape(sentence));
     }
 
     /** Returns the reason for a failed attempt to open a connection. */

@@ -119,7 +119,7 @@ public sealed interface Frame {
     /** The token is no longer valid. The server sends nothing of any space until it has another. */
     record Renew() implements Frame {}
 
-    /** Why the server closes the connection. A {@link ByeKind} follows, unless the server has a release before 2.0.0. */
+    /** Why the server closes the connection. A {@link ByeKind} follows. */
     record Bye(String reason) implements Frame {}
 
     /**

@@ -74,7 +74,7 @@ final class GoodbyeTest {
     }
 
     @Test
-    void kind_overrulesTheSentence_andFramesBetweenThemAreIgnored() {
+    void framesBetweenTheSentenceAndItsKind_areIgnored() {
         send(new Frame.Bye(WRONG_TOKEN), new Frame.Time(1), new Frame.ByeKind(Kind.LIMIT));
         assertReported(Kind.LIMIT, WRONG_TOKEN);
     }
@@ -86,19 +86,19 @@ final class GoodbyeTest {
     }
 
     @Test
-    void sentenceWithoutAKind_decidesAtTheClose() {
+    void sentenceWhoseKindIsLost_isReportedAtTheClose() {
         send(new Frame.Bye(WRONG_TOKEN)).close(1008, "");
-        assertReported(Kind.LOGIN_NEEDED, WRONG_TOKEN);
+        assertReported(Kind.OTHER, WRONG_TOKEN);
     }
 
     @Test
-    void sentenceWithoutAKindOrAClose_decidesAtTheNextBeat() {
+    void sentenceWhoseKindAndCloseAreLost_isReportedAtTheNextBeat() {
         /* The cable delivers in order, so the goodbye is in the queue of the client once it has seen the next frame. */
         send(new Frame.Bye(WRONG_TOKEN), new Frame.Time(1));
         until(() -> cable.frames.contains(new Frame.Time(1)));
         until(() -> cable.timers.stream().anyMatch(timer -> timer.delay().equals(BEAT)));
         cable.fire(BEAT::equals);
-        assertReported(Kind.LOGIN_NEEDED, WRONG_TOKEN);
+        assertReported(Kind.OTHER, WRONG_TOKEN);
     }
 
     @Test

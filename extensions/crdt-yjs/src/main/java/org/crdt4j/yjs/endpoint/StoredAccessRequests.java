@@ -22,7 +22,7 @@ import org.crdt4j.yjs.wire.ByteOutput;
 
 /**
  * Keeps the requests in a log of the store, which each server polls. A signal follows each request. It lets the other servers read the log at
- * once, and it is all that servers up to 1.4.0 send and obey.
+ * once. If the request could not be stored, they obey the signal itself.
  */
 final class StoredAccessRequests implements AccessRequests {
 
