@@ -20,6 +20,7 @@ import org.crdt4j.codec.ClassLayouts;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.exchange.ExchangeFile;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.SyncRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,9 +199,22 @@ final class BackupNodeTest {
         assertEquals(Set.of(ULYSSES), fresh.set("shelf").snapshot());
     }
 
+    /* With the type, it could read an object of which only an absence is left. */
+    private void reopenBackupWithoutSets() {
+        SyncRules lacksSets = new SyncRules() {
+            @Override
+            public boolean hasType(String name) {
+                return !name.equals("add-wins-set");
+            }
+        };
+        backup.close();
+        backup = builder("backup").storage(disk).rules(lacksSets).open();
+    }
+
     @ParameterizedTest(name = "after a restart: {0}")
     @ValueSource(booleans = {false, true})
     void deletion_isPassedOn_ifOnlyAnIncompleteScanHasShownItsEffect(boolean restarts) {
+        reopenBackupWithoutSets();
         eu.set("shelf").add(EMMA);
         List.of(us, fresh, backup).forEach(peer -> copy(eu, peer));
         byte[] deletion = Talk.push(eu, at -> at.set("shelf").delete());
@@ -210,8 +224,7 @@ final class BackupNodeTest {
         backup.receive(deletion);
         if (restarts) {
             backup.checkpoint();
-            backup.close();
-            backup = builder("backup").storage(disk).open();
+            reopenBackupWithoutSets();
         }
 
         copy(backup, us);
