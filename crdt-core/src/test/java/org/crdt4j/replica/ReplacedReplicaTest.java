@@ -121,6 +121,33 @@ final class ReplacedReplicaTest {
                 List.of(new SetChange<>(Set.of(), Set.of("lost")), new SetChange<>(Set.of("next"), Set.of())), heard);
     }
 
+    record Word(String text) {}
+
+    @Test
+    void aListenerOfRecords_goesOnFromWhatItHasHeard() {
+        Fenced objects = new Fenced();
+        var words = objects.table("word", Integer.class, Word.class);
+        words.at(1).create(new Word("kept"));
+        words.at(2).create(new Word("same"));
+        Replica successor = objects.successor();
+        List<Object> heard = new ArrayList<>();
+        List<Object> heardOfOne = new ArrayList<>();
+        words.at(3).create(new Word("lost"));
+        words.onChange((_, change) -> heard.add(change));
+        words.at(1).onChange(heardOfOne::add);
+        words.within(successor).at(1).update(_ -> new Word("next"));
+
+        objects.replaceBy(successor);
+        words.at(1).delete();
+
+        var replaced = new RecordChange<>(Optional.of(new Word("kept")), Optional.of(new Word("next")), false);
+        var lost = new RecordChange<>(Optional.of(new Word("lost")), Optional.empty(), false);
+        var deleted = new RecordChange<>(Optional.of(new Word("next")), Optional.empty(), true);
+        assertEquals(List.of(replaced, lost, deleted), heard);
+        assertEquals(List.of(replaced, deleted), heardOfOne);
+        assertEquals(List.of(2), words.ids());
+    }
+
     private static final SetChange<String> SWAPPED = new SetChange<>(Set.of("next"), Set.of("lost"));
 
     private static ValueChange<BigInteger> count(long before, long after) {

@@ -18,8 +18,16 @@ final class Recipient<T> {
     private final AtomicLong failures;
     private volatile boolean gone;
 
+    /** Whether it gets {@link FrozenDocuments} in place of reports. */
+    final boolean wantsDocuments;
+
     /** Creates a recipient whose exceptions are added to a count. */
     Recipient(Consumer<? super T> code, AtomicLong failures) {
+        this(code, failures, false);
+    }
+
+    Recipient(Consumer<? super T> code, AtomicLong failures, boolean wantsDocuments) {
+        this.wantsDocuments = wantsDocuments;
         this.code = code;
         this.failures = failures;
     }

@@ -18,6 +18,7 @@ final class SnippetsTest {
 
     private static final List<Path> SOURCES = List.of(
             Path.of("src/main/java/org/crdt4j/examples/recipes"),
+            Path.of("tutorial"),
             Path.of("src/test/java/org/crdt4j/examples/snippets"),
             Path.of("src/test/java/org/crdt4j/examples/snippets/programs"),
             Path.of("../extensions/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"),

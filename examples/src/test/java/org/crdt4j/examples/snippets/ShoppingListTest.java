@@ -4,136 +4,132 @@ package org.crdt4j.examples.snippets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.io.BufferedReader;
-import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.StringReader;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.net.node.GossipNode;
-import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of docs/tutorial.md, executed with its program. */
-@Timeout(600)
+@Tag("slow")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ShoppingListTest {
 
-    private static final Duration SOON = Duration.ofSeconds(30);
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
+    private static final Path PROGRAM = REPOSITORY.resolve("examples/tutorial/ShoppingList.java");
 
     @TempDir
     private Path data;
 
-    private final List<Terminal> terminals = new ArrayList<>();
+    private final List<Process> processes = new ArrayList<>();
 
-    /** One process of the tutorial. */
-    private final class Terminal implements AutoCloseable {
+    /** One process of the tutorial, started from its source file with only the libraries that the page copies. */
+    private final class Terminal {
 
-        private final Replica replica;
-        private final GossipNode node;
+        private final Process process;
+        private final BufferedReader out;
+        private final String address;
 
-        Terminal(String name, String... seeds) {
-            replica = Replica.builder(name)
-                    .storage(DurableStorage.open(data.resolve(name)))
-                    .open();
-            node = GossipNode.builder(replica).seeds(seeds).start();
-            terminals.add(this);
+        Terminal(String name, String... seeds) throws IOException {
+            String libraries = Stream.of(Replica.class, GossipNode.class, Kryo.class)
+                    .map(type -> Path.of(URI.create(type.getProtectionDomain()
+                                    .getCodeSource()
+                                    .getLocation()
+                                    .toString()))
+                            .toString())
+                    .collect(Collectors.joining(File.pathSeparator));
+            String java =
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
+            List<String> command = new ArrayList<>(
+                    List.of(java, "-XX:TieredStopAtLevel=1", "-cp", libraries, PROGRAM.toString(), name, "0"));
+            command.addAll(List.of(seeds));
+            process = new ProcessBuilder(command)
+                    .directory(data.toFile())
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            processes.add(process);
+            out = process.inputReader(StandardCharsets.UTF_8);
+            address = prints(" listens on ").replaceFirst(".* ", "");
         }
 
-        String address() {
-            return node.address().toString();
+        /** Waits for a line with all parts, and returns it. */
+        String prints(String... parts) throws IOException {
+            for (String line = out.readLine(); line != null; line = out.readLine()) {
+                if (Stream.of(parts).allMatch(line::contains)) {
+                    return line;
+                }
+            }
+            throw new AssertionError("the program has ended without printing " + List.of(parts));
         }
 
-        /** Types lines, and returns the output. */
-        List<String> type(String... lines) throws IOException {
-            var printed = new ByteArrayOutputStream();
-            var in = new BufferedReader(new StringReader(String.join("\n", lines)));
-            new ShoppingList(replica).run(in, new PrintStream(printed, true, StandardCharsets.UTF_8));
-            return printed.toString(StandardCharsets.UTF_8).lines().toList();
+        void type(String line) throws IOException {
+            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+            process.getOutputStream().flush();
         }
 
-        Set<String> list() {
-            return replica.<String>set("shopping-list").snapshot();
-        }
-
-        void hears(Terminal other) throws InterruptedException {
-            assertTrue(replica.await(other.replica.version(), SOON), () -> replica.stats() + "");
-        }
-
-        @Override
-        public void close() {
-            node.close();
-            replica.close();
+        void quit() throws IOException, InterruptedException {
+            type("quit");
+            assertEquals(0, process.waitFor());
         }
     }
 
     @AfterEach
-    void close() {
-        terminals.forEach(Terminal::close);
+    void stop() throws InterruptedException {
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
     }
 
     @Test
-    void addedInOneTerminal_isInTheOthers() throws Exception {
+    void changes_reachTheOthers_surviveRestarts_andMerge() throws Exception {
         Terminal dublin = new Terminal("dublin");
-        Terminal madrid = new Terminal("madrid", dublin.address());
-        Terminal oslo = new Terminal("oslo", dublin.address());
-        assertEquals(
-                List.of("the list: []", "SetChange[added=[milk], removed=[]] -> [milk]"),
-                dublin.type("add milk", "quit"));
-        madrid.hears(dublin);
-        oslo.hears(dublin);
-        assertTrue(oslo.node.awaitPeers(2, SOON), "Oslo and Madrid have found each other");
-        dublin.close();
-        madrid.type("add bread");
-        oslo.hears(madrid);
-        assertEquals(Set.of("bread", "milk"), oslo.list());
-
-        Terminal again = new Terminal("dublin", madrid.address());
-        again.hears(madrid);
-        assertEquals(Set.of("bread", "milk"), again.list());
-        assertEquals(List.of("the list: [bread, milk]", "[bread, milk], added so far: 2"), again.type("show"));
-    }
-
-    @Test
-    void removedHereAndAddedThere_staysOnTheList() throws Exception {
-        Terminal dublin = new Terminal("dublin");
+        Terminal madrid = new Terminal("madrid", dublin.address);
+        dublin.prints("the list: {}");
+        dublin.type("add a/b");
+        dublin.prints("{}; type add THING");
         dublin.type("add milk");
-        try (Terminal madrid = new Terminal("madrid", dublin.address())) {
-            madrid.hears(dublin);
-        }
-        dublin.close();
+        dublin.prints("milk: Item[bought=false, wanted=1]");
+        madrid.prints("milk", "Item[bought=false, wanted=1]");
+        dublin.quit();
+        madrid.type("add bread");
+        madrid.type("add milk");
+        madrid.prints("milk: Item[bought=false, wanted=2]");
+        madrid.quit();
 
-        try (Terminal alone = new Terminal("dublin")) {
-            alone.type("remove milk");
-            assertEquals(Set.of(), alone.list());
-        }
-        try (Terminal alone = new Terminal("madrid")) {
-            alone.type("add milk");
-        }
-        Terminal first = new Terminal("dublin");
-        Terminal second = new Terminal("madrid", first.address());
-        first.hears(second);
-        second.hears(first);
-        assertEquals(Set.of("milk"), first.list());
-        assertEquals(Set.of("milk"), second.list());
-        assertEquals("[milk], added so far: 2", second.type("show").get(1));
+        dublin = new Terminal("dublin");
+        dublin.prints("the list: {milk=Item[bought=false, wanted=1]}");
+        dublin.type("add milk");
+        dublin.type("buy milk");
+        dublin.prints("milk: Item[bought=true, wanted=2]");
+        madrid = new Terminal("madrid", dublin.address);
+        madrid.prints("milk", "Item[bought=true, wanted=3]");
+        dublin.prints("bread: Item[bought=false, wanted=1]");
+        madrid.type("remove bread");
+        dublin.prints("bread: removed");
     }
 
     @Test
-    void linesThatSayNothing_areAnsweredWithHelp() throws Exception {
-        Terminal dublin = new Terminal("dublin");
-        String help = "add THING, remove THING, show, or quit";
-        assertEquals(List.of("the list: []", help, help, help), dublin.type("add", "remove ", "what"));
+    void copiedJars_haveTheVersionsOfThisBuild() throws IOException {
+        String page = Files.readString(REPOSITORY.resolve("docs/tutorial.md"));
+        String build = Files.readString(REPOSITORY.resolve("pom.xml"));
+        String kryo = between(build, "<kryo.version>", "</");
+        assertEquals(between(build, "<version>", "</"), between(page, "target/crdt-core-", ".jar"));
+        assertEquals(between(build, "<version>", "</"), between(page, "target/crdt-net-", ".jar"));
+        assertEquals(kryo + "/kryo5-" + kryo, between(page, "kryo/kryo5/", ".jar"));
     }
 
     @Test
@@ -161,7 +157,7 @@ final class ShoppingListTest {
     @Test
     void buildFile_startsTheProgramOfThePage() throws IOException {
         String page = Files.readString(REPOSITORY.resolve("docs/tutorial.md"));
-        assertEquals(ShoppingList.class.getSimpleName(), between(page, "<exec.mainClass>", "</"));
+        assertEquals(PROGRAM.getFileName().toString(), between(page, "<exec.mainClass>", "</") + ".java");
     }
 
     private static String versionOf(String page, String artifact) {

@@ -57,6 +57,23 @@ final class KafkaObjectsTest {
         }
     }
 
+    record Price(String currency, int cents) {}
+
+    @Test
+    void theRecordsOfATable_areShared_butNotListed() {
+        try (KafkaObjects till = builder("till").open();
+                KafkaObjects office = builder("office").open()) {
+            var prices = office.table("price", String.class, Price.class);
+            List<Price> heard = new CopyOnWriteArrayList<>();
+            prices.at("tea").onChange(change -> heard.add(change.after().orElseThrow()));
+            prices.within(till).at("tea").create(new Price("EUR", 350));
+            Await.equal(List.of(new Price("EUR", 350)), () -> List.copyOf(heard));
+
+            assertThrows(UnsupportedOperationException.class, prices::ids);
+            assertThrows(UnsupportedOperationException.class, () -> prices.onChange((_, _) -> {}));
+        }
+    }
+
     @Test
     void objectsAndLeases_expireAtAllInstances() {
         AtomicLong nanos = new AtomicLong();

@@ -10,14 +10,15 @@ public class Customers {
 
     public static void main(String[] arguments) {
         try (Replica shop = Replica.builder("eu").open()) {
-            shop.document("customer/17").write(new Customer("Ann", "Cork"));
-            shop.document("customer/18").write(new Customer("Bob", "Vigo"));
+            var customers = shop.table("customer", Integer.class, Customer.class);
+            customers.at(17).create(new Customer("Ann", "Cork"));
+            customers.at(18).create(new Customer("Bob", "Vigo"));
 
             ReplicatedMap<String, Integer> prices = shop.map("prices");
             prices.put("tea", 350);
             prices.put("milk", 120);
 
-            System.out.println(shop.names("customer/").toList()); // prints [customer/17, customer/18]
+            System.out.println(customers.ids()); // prints [17, 18]
             System.out.println(prices.view().size()); // prints 2
         }
     }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-import java.util.List;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.tree.MovableTree;
+import org.crdt4j.tree.TreePlace;
 
 public class TaskTree {
     public static void main(String[] arguments) {
@@ -11,18 +10,16 @@ public class TaskTree {
             // snippet: trees-records
             record Task(String title, boolean done) {}
 
-            var tasks = replica.operations("tasks", MovableTree.<String, String>type());
-            replica.update(tx -> {
-                tx.document("task/t1").write(new Task("Fix the roof", false));
-                tx.operations("tasks", MovableTree.<String, String>type()).update(tree -> tree.addTop("t1", ""));
-            });
+            var tasks = replica.table("task", String.class, Task.class);
+            var plan = replica.tree("plan", tasks);
+            plan.add("t1", new Task("Trip", false), TreePlace.top());
+            plan.add("t2", new Task("Pack", false), TreePlace.under("t1"));
+            plan.add("t3", new Task("Book a room", false), TreePlace.top());
 
-            List<String> ids = tasks.read(tree -> tree.tops());
-            for (String id : ids) {
-                replica.document("task/" + id)
-                        .find(Task.class)
-                        .ifPresent(task -> System.out.println(task.title())); // prints Fix the roof
-            }
+            plan.move("t3", TreePlace.before("t2"));
+            tasks.at("t2").update(it -> new Task(it.title(), true));
+            IO.println(plan.children("t1")); // prints [t3, t2]
+            IO.println(plan.find("t2").orElseThrow()); // prints Task[title=Pack, done=true]
             // end
         }
     }
