@@ -2,6 +2,7 @@
 package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -278,5 +279,6 @@ final class SurroundingsTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), output);
         assertTrue(output.contains("confirmed 1 in module org.crdt4j.kafka"), output);
+        assertFalse(output.contains("native-access"), output);
     }
 }
