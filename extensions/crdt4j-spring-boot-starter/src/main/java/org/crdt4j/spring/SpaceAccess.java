@@ -10,7 +10,7 @@ import org.crdt4j.spaces.sync.Access;
  * The bean that says what clients may do at {@code crdt4j.spaces.endpoint.path}.
  *
  * <p>With a form login, an open socket keeps the HTTP session alive, and Tomcat closes the socket at a logout. With Spring Session, a logout
- * takes effect within 15 minutes, and the page needs a periodic request if its session times out sooner than that.
+ * takes effect within about 5 seconds, and the page needs a periodic request if its session times out sooner than after 15 minutes.
  */
 @FunctionalInterface
 public interface SpaceAccess {

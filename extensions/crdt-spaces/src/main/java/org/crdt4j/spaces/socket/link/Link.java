@@ -138,7 +138,8 @@ public final class Link implements SocketConnection {
         hasHeard = true;
     }
 
-    boolean isClosing() {
+    /** Returns whether the socket is closed, or is about to be. */
+    public boolean isClosing() {
         return isBroken || closeReason.get() != null;
     }
 

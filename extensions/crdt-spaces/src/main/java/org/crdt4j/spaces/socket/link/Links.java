@@ -111,6 +111,17 @@ public final class Links implements AutoCloseable {
         return link;
     }
 
+    /** Runs periodic work that may block, on another thread than that of the timer. */
+    public void inBackground(Runnable task) {
+        executor.execute(() -> {
+            try {
+                task.run();
+            } catch (Error thrown) {
+                survived(thrown);
+            }
+        });
+    }
+
     void survived(Throwable thrown) {
         failure.survived(work, thrown);
     }
