@@ -23,13 +23,6 @@ import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.inspector.Inspector;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
-import org.jline.reader.Candidate;
-import org.jline.reader.EndOfFileException;
-import org.jline.reader.LineReader;
-import org.jline.reader.LineReaderBuilder;
-import org.jline.reader.UserInterruptException;
-import org.jline.terminal.Terminal;
-import org.jline.terminal.TerminalBuilder;
 
 /** Runs {@code crdt node}: a durable replica, a gossip node, and a shell for users and scripts. */
 public final class NodeCommand {
@@ -60,25 +53,21 @@ public final class NodeCommand {
             var lines = new AtomicReference<Consumer<String>>(out::println);
             if (!options.has(NodeOptions.SERVE)) {
                 return run(
-                        options,
-                        lines,
-                        err,
-                        (shell, node) -> terminal ? talk(shell, lines, err) : obey(shell, in, err));
+                        options, lines, err, shell -> terminal ? Prompt.run(shell, lines, err) : obey(shell, in, err));
             }
             try (Termination end = Termination.expected()) {
-                return run(options, lines, err, (shell, node) -> {
+                return run(options, lines, err, _ -> {
                     end.await();
-                    node.leave();
                     return Job.DONE;
                 });
             }
         });
     }
 
-    /** Uses a running node, which is closed afterwards. */
+    /** Uses a running node, which leaves its cluster afterwards. */
     @FunctionalInterface
     private interface Use {
-        int run(Shell shell, GossipNode node) throws IOException;
+        int run(Shell shell) throws IOException;
     }
 
     private static int run(Options options, AtomicReference<Consumer<String>> lines, PrintStream err, Use use)
@@ -92,7 +81,9 @@ public final class NodeCommand {
             if (port.isPresent()) {
                 err.println("crdt: open " + inspector.listen(port.getAsInt()).url() + " in a browser");
             }
-            return use.run(shell, node);
+            int exitCode = use.run(shell);
+            node.leave();
+            return exitCode;
         } catch (CrdtException | IllegalStateException | IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         } catch (UncheckedIOException e) {
@@ -118,36 +109,5 @@ public final class NodeCommand {
             err.println(NodeOptions.NO_INPUT);
         }
         return Job.DONE;
-    }
-
-    private static int talk(Shell shell, AtomicReference<Consumer<String>> lines, PrintStream err) throws IOException {
-        try (Terminal terminal = TerminalBuilder.builder().build()) {
-            LineReader reader = LineReaderBuilder.builder()
-                    .terminal(terminal)
-                    .completer((line, parsed, candidates) -> shell.candidates(
-                                    parsed.words().subList(0, parsed.wordIndex()))
-                            .forEach(word -> candidates.add(new Candidate(word))))
-                    .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true) // exclamation marks are stored as typed
-                    .build();
-            lines.set(reader::printAbove); // watched changes appear above the line that is being typed
-            boolean goesOn = true;
-            while (goesOn) {
-                goesOn = once(shell, reader, err);
-            }
-            return Job.DONE;
-        }
-    }
-
-    private static boolean once(Shell shell, LineReader reader, PrintStream err) {
-        try {
-            return shell.execute(reader.readLine("crdt> "));
-        } catch (ShellException e) {
-            err.println(e.getMessage());
-            return true;
-        } catch (UserInterruptException e) {
-            return true; // the line is discarded
-        } catch (EndOfFileException e) {
-            return false;
-        }
     }
 }
