@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +35,8 @@ public final class CsvInput {
     private static final int LONGEST_QUOTE = 40;
     private static final Pattern WHOLE = Pattern.compile("([+-]?[0-9]+)(?:[.](0+))?");
     private static final Pattern SCIENTIFIC = Pattern.compile("[+-]?[0-9]([.][0-9]{1,30})?[Ee][+-]?[0-9]{1,2}");
+    private static final Pattern GROUPED = Pattern.compile("[+-]?[0-9]{1,3}([,.' \u202f][0-9]{3})+([.,]0+)?");
+    private static final Pattern ROUNDED = Pattern.compile("[0-9][.,][0-9]+E[+][0-9]{2}");
     private static final Pattern DEGREES = Pattern.compile("-?[0-9]{1,3}([.][0-9]{1,20})?");
 
     private final String name;
@@ -98,8 +99,6 @@ public final class CsvInput {
             csv.missingFieldStrategy(FieldMismatchStrategy.IGNORE).extraFieldStrategy(FieldMismatchStrategy.IGNORE);
             return new CsvInput(name, header, declared.isPresent())
                     .rows(csv.ofCsvRecord(reader).iterator(), columns);
-        } catch (CharacterCodingException e) {
-            throw new InputException(name + ": is not UTF-8 text");
         } catch (ZipException | EOFException e) {
             throw new InputException(name + ": is a damaged gzip file");
         }
@@ -111,16 +110,16 @@ public final class CsvInput {
             if (!records.hasNext()) {
                 throw new InputException(name + ": is empty; a header line is needed");
             }
-            int width = readHeader(records.next(), wanted);
+            int width = readHeader(decoded(records.next()), wanted);
             while (records.hasNext()) {
-                CsvRecord record = records.next();
+                CsvRecord record = decoded(records.next());
                 if (record.getFields().stream()
                         .allMatch(field -> CsvText.tidy(field).isEmpty())) {
                     continue;
                 }
                 Row row = new Row(this, record.getStartingLineNumber() + linesBefore, record.getFields());
                 if (record.getFieldCount() != width) {
-                    throw row.complaint("has " + record.getFieldCount() + " fields instead of " + width);
+                    throw row.complaintAboutFields(width);
                 }
                 rows.add(row);
             }
@@ -136,6 +135,14 @@ public final class CsvInput {
             throw new InputException(name + ": is empty; there are no rows after the header");
         }
         return rows;
+    }
+
+    private CsvRecord decoded(CsvRecord record) throws InputException {
+        if (record.getFields().stream().anyMatch(field -> field.indexOf(CsvText.INVALID) >= 0)) {
+            throw new InputException(name + ", line " + (record.getStartingLineNumber() + linesBefore)
+                    + ": is not UTF-8 text; save the file as \"CSV UTF-8\"");
+        }
+        return record;
     }
 
     private static String oneLine(Exception e) {
@@ -199,10 +206,14 @@ public final class CsvInput {
         public String word(String column) throws InputException {
             String word = text(column);
             if (word.isBlank()) {
-                throw complaint(column + " is missing");
+                throw complaint(column + " is missing in " + shown()
+                        + "; fill it in, or delete the row if it has totals or notes");
             }
             if (word.chars().anyMatch(Character::isISOControl)) {
                 throw complaint(column + " contains a control character");
+            }
+            if (ROUNDED.matcher(word).matches()) {
+                throw complaintAboutRounding(column);
             }
             String known = file.words.putIfAbsent(word, word);
             return known == null ? word : known;
@@ -231,7 +242,11 @@ public final class CsvInput {
                 }
                 return number;
             } catch (NumberFormatException e) {
-                throw complaint(column + " is not a whole number: " + shown(text));
+                throw complaint(
+                        GROUPED.matcher(plain(column)).matches()
+                                ? column + " has a thousands separator: " + shown(text)
+                                        + "; write it without a separator"
+                                : column + " is not a whole number: " + shown(text));
             }
         }
 
@@ -244,8 +259,7 @@ public final class CsvInput {
             }
             BigDecimal number = new BigDecimal(text);
             if (number.scale() < 0) {
-                throw complaint(column + " may have been rounded by a spreadsheet: " + shown(text(column))
-                        + "; write all its digits");
+                throw complaintAboutRounding(column);
             }
             return number.stripTrailingZeros().toPlainString();
         }
@@ -267,6 +281,24 @@ public final class CsvInput {
                 throw complaint(column + " is out of range: " + shown(text));
             }
             return text;
+        }
+
+        private InputException complaintAboutRounding(String column) {
+            return complaint(column + " may have been rounded by a spreadsheet: " + shown(text(column))
+                    + "; write all its digits");
+        }
+
+        private InputException complaintAboutFields(int width) {
+            String count =
+                    "has " + fields.size() + (fields.size() == 1 ? " field" : " fields") + " instead of " + width;
+            String advice = fields.size() > width && !file.hasDecimalCommas
+                    ? "; write numbers without a thousands separator, and put text with a comma in quotes"
+                    : "";
+            return complaint(count + ": " + shown() + advice);
+        }
+
+        private String shown() {
+            return shown(String.join(String.valueOf(file.header.separator()), fields));
         }
 
         /** Quotes text of the file for an error message. */

@@ -17,6 +17,9 @@ import java.util.zip.GZIPInputStream;
 /** Decodes the text of a CSV file: detects compression, encoding and a declared separator. */
 final class CsvText {
 
+    /** The replacement character of Unicode. */
+    static final char INVALID = '\ufffd';
+
     private static final int GZIP_MAGIC = 0x8b1f;
     private static final int BYTE_ORDER_MARK = 0xfeff;
     private static final int SWAPPED_BYTE_ORDER_MARK = 0xfffe;
@@ -27,7 +30,7 @@ final class CsvText {
 
     private CsvText() {}
 
-    /** Decompresses and decodes a file. Bytes that are invalid in its encoding cause an exception while it is read. */
+    /** Decompresses and decodes a file. Bytes that are invalid in its encoding are read as {@link #INVALID}. */
     static BufferedReader open(InputStream in, String name) throws IOException, InputException {
         var unpacked = new BufferedInputStream(unpacked(in));
         String advice = Form.advice(unpacked);
@@ -49,12 +52,11 @@ final class CsvText {
         return bytes;
     }
 
-    /* Uses a decoder instead of a charset, so that invalid bytes are refused instead of replaced. */
     private static BufferedReader decoded(BufferedInputStream buffered) throws IOException {
         int start = firstTwoBytes(buffered);
         boolean isWide = start == BYTE_ORDER_MARK || start == SWAPPED_BYTE_ORDER_MARK;
         Charset charset = isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        return new BufferedReader(new InputStreamReader(buffered, charset.newDecoder()));
+        return new BufferedReader(new InputStreamReader(buffered, charset));
     }
 
     /**

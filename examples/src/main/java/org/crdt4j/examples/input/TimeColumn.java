@@ -63,6 +63,7 @@ public final class TimeColumn {
                 .optionalStart()
                 .appendPattern("['T'][ ]H:mm[:ss]")
                 .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+                .appendPattern("['Z']")
                 .optionalEnd()
                 .parseDefaulting(ChronoField.HOUR_OF_DAY, 0)));
         forms.add(finish(begin(date).appendPattern(" h:mm[:ss] a")));
@@ -77,7 +78,7 @@ public final class TimeColumn {
     }
 
     /**
-     * Returns the time in a row. A date alone means midnight.
+     * Returns the time in a row. A date alone means midnight. A time may end with {@code Z}, but have no other offset.
      *
      * @throws InputException if it is no time, or ambiguous
      */

@@ -143,7 +143,7 @@ class MovementFileTest {
     @Test
     void linesAboveTheHeader_count_andMustNotBeData() throws Exception {
         String header = "sku,region,stock_delta,ts\n";
-        assertEquals(", line 5: has 1 fields instead of 4", complaint("sep=,\nTitle\n\n" + header + "S\n"));
+        assertEquals(", line 5: has 1 field instead of 4: \"S\"", complaint("sep=,\nTitle\n\n" + header + "S\n"));
         assertEquals(
                 ", line 2: looks like a row, but stands above the header; move it down, or begin it with #",
                 complaint("Title\nS,EIRE,1,2011-01-10\n" + header + "T,EIRE,1,2011-01-10\n"));
@@ -207,7 +207,7 @@ class MovementFileTest {
             List<Movement> movements = read(first + "sku;region;stock_delta;ts\nA,B;EIRE;4;2011-01-10T10:36:00\n");
             assertEquals("A,B", movements.get(0).sku());
         }
-        assertEquals(", line 3: has 1 fields instead of 4", complaint("sep=,\nsku,region,stock_delta,ts\nS\n"));
+        assertEquals(", line 3: has 1 field instead of 4: \"S\"", complaint("sep=,\nsku,region,stock_delta,ts\nS\n"));
     }
 
     @ParameterizedTest
@@ -223,11 +223,14 @@ class MovementFileTest {
                 "S,EIRE,-1000000000001,2011-01-10T10:36:00| , line 3: stock_delta is out of range: \"-1000000000001\"; it must be from -1000000000000 to 1000000000000",
                 "S,EIRE,1,yesterday                       | , line 3: ts is not a time like 2010-12-01T08:26:00:"
                         + " \"yesterday\"",
-                ",EIRE,1,2011-01-10T10:36:00              | , line 3: sku is missing",
-                "S,,1,2011-01-10T10:36:00                 | , line 3: region is missing",
+                ",EIRE,1,2011-01-10T10:36:00              | , line 3: sku is missing in \",EIRE,1,2011-01-10T10:36:00\"; fill it in, or delete the row if it has totals or notes",
+                "Total,,7,                                | , line 3: region is missing in \"Total,,7,\"; fill it in, or delete the row if it has totals or notes",
+                "5.01E+12,EIRE,1,2011-01-10T10:36:00      | , line 3: sku may have been rounded by a spreadsheet: \"5.01E+12\"; write all its digits",
+                "S,EIRE,\"-1,200\",2011-01-10T10:36:00      | , line 3: stock_delta has a thousands separator: \"-1,200\"; write it without a separator",
+                "S,EIRE,-1 200,2011-01-10T10:36:00        | , line 3: stock_delta has a thousands separator: \"-1 200\"; write it without a separator",
                 "S\t,EIRE,1,2011-01-10T10:36:00           | , line 3: sku contains a control character",
-                "S,EIRE,1                                 | , line 3: has 3 fields instead of 4",
-                "S,EIRE,1,2011-01-10T10:36:00,more        | , line 3: has 5 fields instead of 4",
+                "S,EIRE,1                                 | , line 3: has 3 fields instead of 4: \"S,EIRE,1\"",
+                "S,EIRE,-1,200,2011-01-10T10:36:00        | , line 3: has 5 fields instead of 4: \"S,EIRE,-1,200,2011-01-10T10:36:00\"; write numbers without a thousands separator, and put text with a comma in quotes",
             })
     void malformedLine_isNamedWithItsReason(String line, String expected) throws Exception {
         assertEquals(
@@ -256,7 +259,15 @@ class MovementFileTest {
 
     @Test
     void bytesThatAreNotUtf8_areRefused() throws Exception {
-        assertEquals(": is not UTF-8 text", complaint(new byte[] {'s', 'k', 'u', (byte) 0xff, '\n'}));
+        String file = "sku,region,stock_delta,ts\nS,EIRE,1,2011-01-10\nS,Österreich,1,2011-01-10\n";
+        assertEquals(
+                ", line 3: is not UTF-8 text; save the file as \"CSV UTF-8\"",
+                complaint(file.getBytes("windows-1252")));
+    }
+
+    @Test
+    void timeAsAnInstantPrintsIt_isRead() throws Exception {
+        assertEquals(read(withTimes("2010-12-01T08:26")), read(withTimes("2010-12-01T08:26:00Z")));
     }
 
     @Test
