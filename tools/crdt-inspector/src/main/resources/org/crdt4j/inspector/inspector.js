@@ -172,39 +172,81 @@ function show(status) {
 
 // --- objects
 
-let last = "";
+let searched = "";
+let pages = 1;
+let listings = 0;
 
-async function look(more) {
-  if (!more) last = "";
-  const prefix = byId("prefix").value;
-  const page = await ask("api/objects?prefix=" + encodeURIComponent(prefix) + "&after=" + encodeURIComponent(last))
-    .catch((error) => fill(byId("list"), [], "The objects cannot be loaded: " + error.message));
-  byId("more").hidden = !page?.more;
-  if (!page) return;
-  const rows = page.objects.map((object) => {
+function look() {
+  searched = byId("prefix").value;
+  pages = 1;
+  list();
+}
+
+/** Loads the pages of the list that the user has asked for. Only the latest request is shown. */
+async function list() {
+  const listing = ++listings;
+  const objects = [];
+  let page = { more: true };
+  let ifEmpty = "no object with this prefix";
+  try {
+    for (let loaded = 0; loaded < pages && page.more; loaded++) {
+      page = await ask("api/objects?" + new URLSearchParams({ prefix: searched, after: objects.at(-1)?.name ?? "" }));
+      objects.push(...page.objects);
+    }
+  } catch (error) {
+    [objects.length, page.more, ifEmpty] = [0, false, "The objects cannot be loaded: " + error.message];
+  }
+  if (listing !== listings) return;
+  byId("more").hidden = !page.more;
+  fill(byId("list"), objects.map((object) => {
     const open = element("button", object.name.length > LONGEST ? beginning(object.name) : object.name);
     open.title = object.name;
     open.addEventListener("click", () => explain(object.name));
-    last = object.name;
     return row([holding(open), object.type, object.value, figure(number(object.bytes)), figure(number(object.dots))]);
-  });
-  if (more) byId("list").append(...label(byId("list"), rows)); else fill(byId("list"), rows, "no object with this prefix");
+  }), ifEmpty);
 }
 
+/** The object whose explanation is open. */
+let opened = null;
+
 async function explain(name) {
-  const object = await ask("api/object?name=" + encodeURIComponent(name))
-    .catch((error) => ({ explanation: "The object cannot be loaded: " + error.message }));
-  byId("object-name").textContent = name;
-  byId("explanation").textContent = object.explanation;
+  opened = name;
+  await load(name);
   byId("object").hidden = false;
   byId("object").scrollIntoView({ block: "nearest" });
+}
+
+async function load(name) {
+  const object = await ask("api/object?name=" + encodeURIComponent(name))
+    .catch((error) => ({ explanation: "The object cannot be loaded: " + error.message }));
+  if (name !== opened) return;
+  byId("object-name").textContent = name;
+  if (byId("explanation").textContent !== object.explanation) byId("explanation").textContent = object.explanation;
+}
+
+/** What has changed since the tab was drawn. It is loaded with the next status, so that many changes cost one request. */
+const outdated = { list: false, opened: false };
+
+function outdate(name) {
+  outdated.list ||= name === undefined || name.startsWith(searched);
+  outdated.opened ||= opened !== null && (name === undefined || name === opened);
+}
+
+function refresh() {
+  if (byId("objects").hidden) return;
+  if (outdated.opened) load(opened);
+  if (outdated.list) list();
+  outdated.list = outdated.opened = false;
 }
 
 byId("search").addEventListener("submit", (event) => {
   event.preventDefault();
   look();
 });
-byId("more").addEventListener("click", () => look(true));
+byId("more").addEventListener("click", () => {
+  pages++;
+  list();
+});
 
 // --- live changes
 
@@ -231,19 +273,23 @@ byId("pause").addEventListener("click", () => {
 const receivers = {
   status(status) {
     show(status);
+    refresh();
     if (status.running) say("live");
     else say("The node is closed. The replica can still be read.", true);
   },
   change(change) {
+    outdate(change.name);
     tell([change.name, change.local ? "here" : change.from || "a peer", change.change]);
   },
   missed(count) {
+    outdate();
     tell(["", "", number(count) + " changes were missed"]);
   },
   state(status) {
     show(status);
   },
   trouble(text) {
+    outdate();
     say(text, true);
   },
 };
@@ -273,11 +319,11 @@ function listen(receive) {
 
 /** All pages of this address in a browser share one connection: the page that holds the lock passes on the events. When it is closed, another page gets the lock. */
 function share() {
-  const pages = new BroadcastChannel("events");
-  pages.addEventListener("message", ({ data: [kind, data] }) => receivers[kind](data));
+  const others = new BroadcastChannel("events");
+  others.addEventListener("message", ({ data: [kind, data] }) => receivers[kind](data));
   navigator.locks.request("events", () => new Promise(() => listen((kind, data) => {
     receivers[kind](data);
-    pages.postMessage([kind, data]);
+    others.postMessage([kind, data]);
   })));
 }
 
@@ -381,6 +427,12 @@ async function prepare() {
     option.value = type.id;
     return option;
   }));
+  addEventListener("hashchange", follow);
+  await follow();
+}
+
+/** Shows the tab and the script that the address names. */
+async function follow() {
   const script = new URLSearchParams(location.hash.slice(1));
   const played = types.some((type) => type.id === script.get("play"));
   if (played) byId("type").value = script.get("play");

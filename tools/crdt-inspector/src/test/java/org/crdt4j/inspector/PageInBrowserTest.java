@@ -105,6 +105,27 @@ class PageInBrowserTest {
     }
 
     @Test
+    void listAndOpenObject_followTheirChanges() throws Exception {
+        eu.set("tags").add("tea");
+        page.open(inspector.url() + "#tab=objects");
+        page.await(
+                "document.getElementById('state').innerText === 'live' && document.querySelector('#list button') !== null");
+        page.evaluate("document.querySelector('#list button').click()");
+        page.await("document.getElementById('explanation').innerText.includes('tea')");
+        us.set("tags").add("coffee");
+        page.await("document.getElementById('explanation').innerText.includes('coffee')");
+        page.await("document.getElementById('list').innerText.includes('coffee')");
+    }
+
+    @Test
+    void linkToThePlayground_isFollowedInAnOpenPage() throws Exception {
+        page.open(inspector.url() + "#tab=playground");
+        page.await("location.hash.startsWith('#play=')");
+        page.evaluate("location.hash += '&step=link+cut'");
+        page.await("document.getElementById('link-state').innerText === 'cut'");
+    }
+
+    @Test
     void changes_areToldLive() throws Exception {
         page.open(inspector.url() + "#tab=changes");
         page.await("document.getElementById('state').innerText === 'live'");
