@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.history.Revision;
@@ -34,7 +35,7 @@ final class Family implements AutoCloseable {
 
     record ListView(List<String> items, SyncStatus.State state, boolean hasUnsent, String reason) {}
 
-    record WorkView(String space, long millis, String reason, List<String> items) {}
+    record WorkView(String space, long millis, String reason, List<String> items, List<String> removed) {}
 
     /** A device. It also asks for the private list of the other user, and is denied. */
     record DeviceView(
@@ -103,8 +104,11 @@ final class Family implements AutoCloseable {
         ShoppingLists.add(list(user, list), item.strip());
     }
 
-    void remove(String user, String list, String item) {
-        ShoppingLists.remove(list(user, list), item);
+    void remove(String user, String list, List<String> shown, int index) {
+        if (index < 0 || index >= shown.size()) {
+            throw new IllegalArgumentException("the list shows no item " + index);
+        }
+        ShoppingLists.remove(list(user, list), shown, index);
     }
 
     void switchNetwork(String user, boolean on) {
@@ -160,8 +164,13 @@ final class Family implements AutoCloseable {
         List<WorkView> views = new ArrayList<>();
         for (SetAsideWork work : device.lists.sync().setAside()) {
             try {
-                List<String> items = ShoppingLists.items(work.read());
-                views.add(new WorkView(work.space(), work.time().toEpochMilli(), describe(work.reason()), items));
+                ReplicaObjects written = work.read();
+                views.add(new WorkView(
+                        work.space(),
+                        work.time().toEpochMilli(),
+                        describe(work.reason()),
+                        ShoppingLists.items(written),
+                        ShoppingLists.removed(written)));
             } catch (IllegalStateException returned) { // it has just gone back to its list
             }
         }

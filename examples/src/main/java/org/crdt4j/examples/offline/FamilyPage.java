@@ -11,7 +11,7 @@ import org.crdt4j.examples.page.LocalServer;
 /** Serves the page that shows a {@link Family}, to browsers on this machine only. */
 final class FamilyPage implements AutoCloseable {
 
-    private static final int MAX_REQUEST_BYTES = 4_096;
+    private static final int MAX_REQUEST_BYTES = 1_000_000;
 
     private final ObjectMapper json = new ObjectMapper();
     private final Family family;
@@ -55,7 +55,15 @@ final class FamilyPage implements AutoCloseable {
         String item = request.path("item").asText();
         switch (request.path("action").asText()) {
             case "add" -> family.add(user, list, item);
-            case "remove" -> family.remove(user, list, item);
+            case "remove" ->
+                family.remove(
+                        user,
+                        list,
+                        request.path("shown")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList(),
+                        request.path("index").asInt(-1));
             case "network" -> family.switchNetwork(user, request.path("on").asBoolean());
             case "access" -> family.switchAccess(user, request.path("on").asBoolean());
             case "discard" -> family.discard(user);

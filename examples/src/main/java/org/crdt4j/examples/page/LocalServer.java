@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,12 @@ public final class LocalServer implements AutoCloseable {
         this.answers = answers;
         policy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src " + connections
                 + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        try {
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        } catch (BindException e) {
+            throw new IOException(
+                    "cannot listen on port " + port + ": " + e.getMessage() + "; choose another one with --port", e);
+        }
         server.setExecutor(threads);
         server.createContext("/", this::handle);
         server.start();

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.BindException;
 import java.nio.charset.StandardCharsets;
 import org.crdt4j.examples.page.LocalServer;
 
@@ -23,12 +22,7 @@ final class ServicesPage implements AutoCloseable {
     /** Starts the server; port 0 is any that is free. */
     ServicesPage(TwoNodes nodes, int port) throws IOException {
         this.nodes = nodes;
-        try {
-            server = new LocalServer(port, "'self'", this::answer);
-        } catch (BindException e) {
-            throw new IOException(
-                    "cannot listen on port " + port + ": " + e.getMessage() + "; choose another one with --port", e);
-        }
+        server = new LocalServer(port, "'self'", this::answer);
     }
 
     String url() {

@@ -26,7 +26,8 @@ function element(tag, className, ...children) {
 function button(text, label, action) {
   const made = element('button', '', text);
   made.setAttribute('aria-label', label);
-  made.onclick = () => act(action);
+  // The second click of a double click may hit the row that has taken this one's place.
+  made.onclick = event => event.detail > 1 || act(action);
   return made;
 }
 
@@ -71,14 +72,17 @@ function showList(box, user, list, { items, state, hasUnsent, reason }) {
   const status = box.querySelector('.status');
   status.dataset.state = state;
   status.textContent = state === 'OFFLINE' && hasUnsent ? 'offline, changes wait' : STATES[state];
-  draw(box.querySelector('ul'), items, () => items.map(item =>
-    element('li', '', element('span', '', item), button('×', `Remove ${item}`, { action: 'remove', user, list, item }))));
+  draw(box.querySelector('ul'), items, () => items.map((item, index) =>
+    element('li', '', element('span', '', item), button('×', `Remove ${item}`, { action: 'remove', user, list, shown: items, index }))));
 }
 
 function showSetAside(box, user, pieces) {
   draw(box, pieces, () => pieces.length === 0 ? [] : [
     element('div', 'top', element('h3', '', 'Set aside'), button('Discard', `${user}: discard the work that was set aside`, { action: 'discard', user })),
-    ...pieces.flatMap(({ items, reason }) => [element('p', 'work', items.join(', ') || 'Removals'), element('p', 'reason', reason)]),
+    ...pieces.flatMap(({ items, removed, reason }) => [
+      element('p', 'work', [...items, ...removed.map(item => `${item} (removed)`)].join(', ')),
+      element('p', 'reason', reason),
+    ]),
   ]);
 }
 

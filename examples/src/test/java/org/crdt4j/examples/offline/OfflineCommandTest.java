@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,6 +36,18 @@ final class OfflineCommandTest {
     }
 
     @Test
+    void busyPort_isNamedWithTheOption() throws Exception {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String port = String.valueOf(busy.getLocalPort());
+            assertEquals(1, OfflineCommand.demo(List.of("--port", port), out, out));
+            String message = printed.toString(StandardCharsets.UTF_8);
+            assertTrue(message.contains("port " + port) && message.contains("--port"), message);
+        }
+    }
+
+    @Test
     void foreignPagesAndBadRequests_areRefused() throws Exception {
         try (Family family = new Family();
                 FamilyPage page = new FamilyPage(family, 0)) {
@@ -48,6 +62,7 @@ final class OfflineCommandTest {
                     add.replace("Tea", " "),
                     add.replace("Tea", "Tea".repeat(40)),
                     add.replace("Tea", "Tea".repeat(2_000)),
+                    "{'action':'remove','user':'Ann','list':'family','shown':['Milk'],'index':1}",
                     "{'action':'restore','revision':99}")) {
                 assertEquals(400, post(page, own, bad).statusCode(), bad);
             }

@@ -4,6 +4,7 @@ package org.crdt4j.examples.offline;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.crdt4j.browser.Chromium;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,36 @@ final class OfflineInBrowserTest {
             click("#Bob .member");
             awaitEverywhere("Milk,Coffee");
             await("#Bob .aside .work", "");
+        }
+    }
+
+    @Test
+    void removal_hitsOnlyItsRow_andIsShownWhenItIsSetAside() throws Exception {
+        try (Family family = new Family();
+                FamilyPage page = new FamilyPage(family, 0);
+                Chromium opened = new Chromium(profile)) {
+            window = opened;
+            window.open(page.url());
+            await("#Bob .family li span", "Milk");
+            for (String item : List.of("Bread", "Milk", "Tea")) {
+                add("Bob", item);
+            }
+            awaitEverywhere("Milk,Bread,Milk,Tea");
+            String third = "#Bob .family li:nth-child(3) button";
+            click(third);
+            awaitEverywhere("Milk,Bread,Tea");
+            window.evaluate(
+                    "document.querySelector('" + third + "').dispatchEvent(new MouseEvent('click', { detail: 2 }))");
+            add("Bob", "Jam");
+            awaitEverywhere("Milk,Bread,Tea,Jam");
+
+            click("#Bob .network");
+            await("#Bob .family .reason", "There is no network.");
+            click(third);
+            await("#Bob .family li span", "Milk,Bread,Jam");
+            click("#Bob .member");
+            click("#Bob .network");
+            await("#Bob .aside .work", "Tea (removed)");
         }
     }
 
