@@ -2,13 +2,11 @@
 package org.crdt4j.examples.editor;
 
 import java.util.List;
-import java.util.Optional;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.server.YServer;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.endpoint.YGrant;
-import org.jspecify.annotations.Nullable;
 
 /** A replica that can be disconnected from the other nodes, and the sockets of the browsers that edit its page. */
 final class EditorNode implements AutoCloseable {
@@ -18,13 +16,16 @@ final class EditorNode implements AutoCloseable {
 
     private final Replica replica;
     private final YServer sockets;
-    private @Nullable GossipNode node;
+    private final GossipNode node;
+    private boolean isLinked = true;
 
-    EditorNode(String name) {
+    /** Starts a node that joins the others. */
+    EditorNode(String name, List<String> others) {
         replica = Replica.builder(name).type(ReplicatedYDocument.type()).open();
         sockets = YServer.builder(replica)
                 .access(request -> request.document().equals(PAGE) ? YGrant.write("anybody") : YGrant.none())
                 .start();
+        node = GossipNode.builder(replica).listen("127.0.0.1", 0).seeds(others).start();
     }
 
     Replica replica() {
@@ -35,33 +36,28 @@ final class EditorNode implements AutoCloseable {
         return sockets;
     }
 
-    /** Connects it to the other nodes. */
-    synchronized void link(List<String> others) {
-        if (node == null) {
-            node = GossipNode.builder(replica)
-                    .listen("127.0.0.1", 0)
-                    .seeds(others)
-                    .start();
+    /** Cuts or heals its links to the other nodes. The text can be edited either way. */
+    synchronized void link(boolean isOn) {
+        isLinked = isOn;
+        if (isOn) {
+            node.links().healAll();
+        } else {
+            node.links().cutAll();
         }
     }
 
-    /** Disconnects it; the text can still be edited. */
-    synchronized void cut() {
-        if (node != null) {
-            node.close();
-            node = null;
-        }
+    synchronized boolean isLinked() {
+        return isLinked;
     }
 
-    /** Returns the address for the other nodes; empty while it is disconnected. */
-    synchronized Optional<String> address() {
-        return Optional.ofNullable(node).map(linked -> linked.address().toString());
+    String address() {
+        return node.address().toString();
     }
 
     @Override
     public void close() {
         sockets.close();
-        cut();
+        node.close();
         replica.close();
     }
 }

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -17,8 +18,8 @@ import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.sequence.Cursor;
 
 /**
- * A replica's text, for browsers. A page sends its previous and its current copy; {@link ReplicatedText#edit} applies the difference to the
- * text, which others may have changed meanwhile. The page then receives the current text.
+ * A replica's text, for browsers. A page sends its copy and the range that the user has replaced in it. {@link ReplicatedText#replace} applies
+ * that to the text, which others may have changed meanwhile. The page then receives the current text.
  */
 final class EditorPage {
 
@@ -30,6 +31,9 @@ final class EditorPage {
 
     /** The users who have the page open: cursor and name by page. */
     private final ReplicatedExpiringMap<String, String> writers;
+
+    /** The number of the last edit of each page, which sends an edit again if the answer is lost. Guarded by this. */
+    private final Map<String, Integer> lastEdits = new HashMap<>();
 
     private final Lock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -60,12 +64,23 @@ final class EditorPage {
         if (body.length > LONGEST) {
             throw new IllegalArgumentException("this page takes texts of up to " + LONGEST / 2 + " bytes");
         }
-        String copies = new String(body, StandardCharsets.UTF_8);
-        int before = query.number("before", copies.length());
-        String copy = copies.substring(before);
-        int at = query.number("at", copy.length());
-        text.edit(copies.substring(0, before), copy);
-        writers.put(query.text("page"), text.cursor(copy, at) + " " + query.text("name"), PRESENCE);
+        String parts = new String(body, StandardCharsets.UTF_8);
+        String copy = parts.substring(0, query.number("copy", parts.length()));
+        String typed = parts.substring(copy.length());
+        int end = query.number("end", copy.length());
+        int start = query.number("start", end);
+        String edited = copy.substring(0, start) + typed + copy.substring(end);
+        int at = query.number("at", edited.length());
+        int number = query.number("number", Integer.MAX_VALUE);
+        String page = query.text("page");
+        String name = query.text("name");
+        synchronized (this) {
+            if (number > lastEdits.getOrDefault(page, 0)) {
+                text.replace(copy, start, end, typed);
+                lastEdits.put(page, number);
+            }
+        }
+        writers.put(page, text.cursor(edited, at) + " " + name, PRESENCE);
     }
 
     /** Returns the content of a page. States are numbered, since answers and events may overtake each other. */

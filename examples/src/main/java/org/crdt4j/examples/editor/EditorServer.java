@@ -24,9 +24,6 @@ final class EditorServer implements AutoCloseable {
     /** What a page needs of the other nodes. */
     interface Neighbours {
 
-        /** Returns the addresses of the connected nodes. */
-        List<String> linked();
-
         /** Returns the names and WebSocket addresses of all nodes, this one first. */
         List<String> socketsFrom(EditorNode node);
 
@@ -66,11 +63,7 @@ final class EditorServer implements AutoCloseable {
                 LocalServer.sendText(exchange, 200, state());
             }
             case "POST /link" -> {
-                if (Boolean.parseBoolean(query.text("on"))) {
-                    node.link(neighbours.linked());
-                } else {
-                    node.cut();
-                }
+                node.link(Boolean.parseBoolean(query.text("on")));
                 page.tell();
                 LocalServer.sendText(exchange, 200, state());
             }
@@ -84,9 +77,7 @@ final class EditorServer implements AutoCloseable {
     }
 
     private String state() {
-        return page.state(node.address().isPresent())
-                .add("node", node.replica().name())
-                .toString();
+        return page.state(node.isLinked()).add("node", node.replica().name()).toString();
     }
 
     /* Sends the text at once, and after each change, until the browser disconnects. */

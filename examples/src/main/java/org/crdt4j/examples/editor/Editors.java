@@ -2,11 +2,9 @@
 package org.crdt4j.examples.editor;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.crdt4j.yjs.ReplicatedYDocument;
 
@@ -41,14 +39,13 @@ final class Editors implements AutoCloseable, EditorServer.Neighbours {
     }
 
     private synchronized void add(String name, int port) throws IOException {
-        EditorNode node = new EditorNode(name);
-        node.link(linked());
+        EditorNode node = new EditorNode(
+                name, servers.keySet().stream().map(EditorNode::address).toList());
         try {
             servers.put(node, new EditorServer(node, port, this));
-        } catch (BindException e) {
+        } catch (IOException e) {
             node.close();
-            throw new IOException(
-                    "cannot listen on port " + port + ": " + e.getMessage() + "; choose another one with --port", e);
+            throw e;
         }
     }
 
@@ -63,14 +60,6 @@ final class Editors implements AutoCloseable, EditorServer.Neighbours {
                         0,
                         "Type here, and in the other windows. Java code at dublin edits too: type a minus and a >."));
         Arrows.drawIn(page);
-    }
-
-    @Override
-    public synchronized List<String> linked() {
-        return servers.keySet().stream()
-                .map(EditorNode::address)
-                .flatMap(Optional::stream)
-                .toList();
     }
 
     @Override

@@ -5,8 +5,12 @@ const marks = document.getElementById('marks');
 const nameField = document.getElementById('name');
 const page = Math.random().toString(36).slice(2);
 
-/* The copy of this page that the node has; the next edit is the difference from it. */
+/* The edits that the node has not confirmed, oldest first. */
+const unsent = [];
+/* The copy of this page after those edits; the next edit is the difference from it. */
 let known = '';
+let edits = 0;
+let composing = false;
 let started = false;
 let sending = false;
 let linked = true;
@@ -45,13 +49,13 @@ function writersIn(state) {
   });
 }
 
-/* Shows the newest state. Its text has to wait while the node lacks edits of this page. */
+/* Shows the newest state. Its text has to wait while the node lacks edits of this page, or an input method composes a word. */
 function receive(body) {
   const state = new URLSearchParams(body);
   if (latest === null || Number(state.get('number')) > Number(latest.get('number'))) {
     latest = state;
   }
-  if (!sending && area.value === known) {
+  if (!sending && !composing && unsent.length === 0 && area.value === known) {
     take(latest);
   }
   show(latest);
@@ -99,22 +103,58 @@ function mark() {
   marks.scrollTop = area.scrollTop;
 }
 
-/* Sends the edits; one request at a time, so that they arrive in order. */
+/* Notes the range that the user has replaced. Among equal characters, the cursor shows where it ends. */
+function note() {
+  const now = area.value;
+  if (composing || now === known) {
+    return;
+  }
+  const least = Math.min(known.length, now.length);
+  let start = 0;
+  while (start < least && known[start] === now[start]) {
+    start++;
+  }
+  let tail = 0;
+  while (tail < least && known.at(-1 - tail) === now.at(-1 - tail)) {
+    tail++;
+  }
+  if (start + tail > least) {
+    start = Math.min(start, Math.max(least - tail, area.selectionEnd - (now.length - least)));
+    tail = least - start;
+  }
+  // The range must not divide a surrogate pair.
+  start -= known.codePointAt(start - 1) > 0xffff ? 1 : 0;
+  tail -= known.codePointAt(known.length - tail - 1) > 0xffff ? 1 : 0;
+  unsent.push({
+    number: ++edits, copy: known, start, end: known.length - tail, typed: now.slice(start, now.length - tail), at: area.selectionStart,
+  });
+  known = now;
+}
+
+/* Sends the edits, or else the cursor; one request at a time, so that they arrive in order. */
 async function send() {
-  if (sending || !started) {
+  note();
+  if (sending || composing || !started) {
     return;
   }
   sending = true;
-  const now = area.value;
-  cursor = area.selectionStart;
-  const query = new URLSearchParams({ page, name: nameField.value || '?', at: cursor, before: known.length });
+  const edit = unsent[0] ?? { number: 0, copy: known, start: 0, end: 0, typed: '', at: area.selectionStart };
+  const { copy, typed, ...place } = edit;
+  cursor = edit.at;
+  const query = new URLSearchParams({ page, name: nameField.value || '?', copy: copy.length, ...place });
   try {
-    const answer = await fetch('edit?' + query, { method: 'POST', body: known + now });
+    const answer = await fetch('edit?' + query, { method: 'POST', body: copy + typed });
     const body = await answer.text();
+    if (answer.status === 400) { // the node will never take it, so the user's correction becomes a part of it
+      unsent.length = 0;
+      known = copy;
+    }
     if (!answer.ok) {
       throw new Error(body);
     }
-    known = now;
+    if (edit === unsent[0]) {
+      unsent.shift();
+    }
     sending = false;
     receive(body);
   } catch (failure) {
@@ -123,7 +163,7 @@ async function send() {
   } finally {
     sending = false;
   }
-  if (area.value !== known || area.selectionStart !== cursor) {
+  if (unsent.length > 0 || area.selectionStart !== cursor) {
     send();
   }
 }
@@ -139,6 +179,8 @@ events.onmessage = event => {
 };
 
 area.addEventListener('input', send);
+area.addEventListener('compositionstart', () => { composing = true; });
+area.addEventListener('compositionend', () => { composing = false; send(); });
 area.addEventListener('scroll', () => { marks.scrollTop = area.scrollTop; });
 document.addEventListener('selectionchange', () => { if (area.selectionStart !== cursor) { send(); } });
 nameField.addEventListener('change', () => { sessionStorage.setItem('name', nameField.value); send(); });

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.crdt4j.browser.Chromium;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,11 +101,48 @@ class EditorInBrowserTest {
         ann.press("X");
         bob.await(TEXT + ".value.includes('X')");
         bob.evaluate(TEXT + ".value = '> ' + " + TEXT + ".value");
+        cursorAt(bob, "2");
+        bob.evaluate(TEXT + ".dispatchEvent(new Event('input'))");
         cursorAt(bob, TEXT + ".value.length");
         bob.press("end");
         ann.await(TEXT + ".value.endsWith('end')");
         ann.press("Y");
         assertTrue(ann.evaluate(TEXT + ".value").startsWith("> Type XYhere"), ann.evaluate(TEXT + ".value"));
+    }
+
+    @Test
+    void editWhoseAnswerIsLost_isInTheTextOnce() throws Exception {
+        cursorAt(ann, "0");
+        ann.evaluate("""
+                {
+                  const real = fetch;
+                  fetch = async (path, request) => {
+                    const answer = await real(path, request);
+                    if (!path.includes('number=1')) return answer;
+                    fetch = real;
+                    throw new Error('lost');
+                  };
+                }""");
+        ann.press("x");
+        bob.await(TEXT + ".value.startsWith('x')");
+        ann.press("y");
+        bob.await(TEXT + ".value.includes('y' + 'Type')");
+        assertTrue(bob.evaluate(TEXT + ".value").startsWith("xyType"), bob.evaluate(TEXT + ".value"));
+    }
+
+    @Test
+    void wordThatIsComposedWhileAnotherUserTypes_arrivesAlone() throws Exception {
+        cursorAt(ann, "0");
+        ann.compose("n");
+        cursorAt(bob, TEXT + ".value.length");
+        bob.press("end");
+        ann.await("latest.get('text').endsWith('end')");
+        ann.compose("にほん");
+        ann.press("日本");
+        for (Chromium window : List.of(ann, bob)) {
+            window.await(TEXT + ".value.includes('日本') && " + TEXT + ".value.endsWith('end')");
+            assertEquals("日本Type here, and in the other windows.\nend", window.evaluate(TEXT + ".value"));
+        }
     }
 
     @Test

@@ -30,6 +30,8 @@ class EditorServerTest {
     private String dublin;
     private String oslo;
 
+    private int pages;
+
     @BeforeEach
     void start() throws Exception {
         editors = Editors.start(0);
@@ -51,9 +53,14 @@ class EditorServerTest {
         return client.send(request.build(), BodyHandlers.ofString());
     }
 
-    private String edit(String node, String before, String after) throws Exception {
-        String query = "edit?page=" + node.hashCode() + "&name=Ann+%26+Bob&at=0&before=" + before.length();
-        HttpResponse<String> answer = post(node + query, before + after);
+    /** Replaces a range of a copy, as the first edit of a new page. */
+    private String edit(String node, String copy, int start, int end, String typed) throws Exception {
+        return edit(node, "page=" + ++pages + "&number=1&name=Ann+%26+Bob&at=0", copy, start, end, typed);
+    }
+
+    private String edit(String node, String page, String copy, int start, int end, String typed) throws Exception {
+        String query = "edit?" + page + "&copy=" + copy.length() + "&start=" + start + "&end=" + end;
+        HttpResponse<String> answer = post(node + query, copy + typed);
         assertEquals(200, answer.statusCode(), answer::body);
         return Form.parse(answer.body()).text("text");
     }
@@ -78,7 +85,7 @@ class EditorServerTest {
     void whatIsTypedAtOneNode_isShownAtTheOthers() throws Exception {
         String first = "Type here, and in the other windows.\n";
         await(oslo, first);
-        assertEquals("Grüße & <b>\n", edit(dublin, first, "Grüße & <b>\n"));
+        assertEquals("Grüße & <b>\n", edit(dublin, first, 0, first.length(), "Grüße & <b>\n"));
         await(oslo, "Grüße & <b>\n");
     }
 
@@ -86,8 +93,23 @@ class EditorServerTest {
     void copiesThatBothWereChanged_areBothInTheText() throws Exception {
         String first = "Type here, and in the other windows.\n";
         await(oslo, first);
-        edit(dublin, first, first + "one\n");
-        assertEquals("Now: " + first + "one\n", edit(dublin, first, "Now: " + first));
+        edit(dublin, first, first.length(), first.length(), "one\n");
+        assertEquals("Now: " + first + "one\n", edit(dublin, first, 0, 0, "Now: "));
+    }
+
+    @Test
+    void editThatIsSentAgain_isAppliedOnce() throws Exception {
+        String first = "Type here, and in the other windows.\n";
+        edit(dublin, "page=ann&number=1&name=Ann&at=1", first, 0, 0, "x");
+        assertEquals("x" + first, edit(dublin, "page=ann&number=1&name=Ann&at=1", first, 0, 0, "x"));
+        assertEquals("xx" + first, edit(dublin, "page=ann&number=2&name=Ann&at=2", "x" + first, 1, 1, "x"));
+    }
+
+    @Test
+    void twoLineBreaksAtOnePlace_areBothInTheText() throws Exception {
+        String first = "Type here, and in the other windows.\n";
+        edit(dublin, first, 10, 10, "\n");
+        assertEquals("Type here,\n\n and in the other windows.\n", edit(dublin, first, 10, 10, "\n"));
     }
 
     @Test
@@ -96,8 +118,8 @@ class EditorServerTest {
         await(oslo, first);
         assertEquals(
                 "false", Form.parse(post(oslo + "link?on=false", "").body()).text("linked"));
-        assertEquals(first + "alone", edit(oslo, first, first + "alone"));
-        edit(dublin, first, "Meanwhile. " + first);
+        assertEquals(first + "alone", edit(oslo, first, first.length(), first.length(), "alone"));
+        edit(dublin, first, 0, 0, "Meanwhile. ");
         assertEquals("true", Form.parse(post(oslo + "link?on=true", "").body()).text("linked"));
         await(oslo, "Meanwhile. " + first + "alone");
         await(dublin, "Meanwhile. " + first + "alone");
@@ -107,15 +129,18 @@ class EditorServerTest {
     void cursors_areShownWhereTheyAreMeanwhile() throws Exception {
         String first = "Type here, and in the other windows.\n";
         await(oslo, first);
-        post(dublin + "edit?page=ann&name=Ann+B&at=4&before=" + first.length(), first + first);
-        edit(dublin, first, "Now: " + first);
+        edit(dublin, "page=ann&number=0&name=Ann+B&at=4", first, 0, 0, "");
+        edit(dublin, first, 0, 0, "Now: ");
         String state = post(dublin + "link?on=true", "").body();
         assertTrue(state.contains("writer=ann+9+Ann+B"), state);
     }
 
     @Test
     void badRequests_areRefused_andChangeNothing() throws Exception {
-        for (String query : List.of("edit", "edit?before=9&at=0&page=p&name=n", "edit?before=-1&at=0&page=p&name=n")) {
+        for (String query : List.of(
+                "edit",
+                "edit?copy=9&start=0&end=0&number=1&at=0&page=p&name=n",
+                "edit?copy=1&start=1&end=0&number=1&at=0&page=p&name=n")) {
             assertEquals(400, post(dublin + query, "x").statusCode(), query);
         }
         assertEquals(404, post(dublin + "other", "").statusCode());
@@ -123,6 +148,6 @@ class EditorServerTest {
                 403,
                 post(dublin + "link?on=false", "", "Origin", "http://shop.example")
                         .statusCode());
-        assertTrue(edit(dublin, "", "").startsWith("Type here"));
+        assertTrue(edit(dublin, "", 0, 0, "").startsWith("Type here"));
     }
 }
