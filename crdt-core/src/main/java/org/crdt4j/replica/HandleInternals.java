@@ -25,42 +25,52 @@ public final class HandleInternals {
 
     private HandleInternals() {}
 
+    /** Calls {@link Handle#onClose}. */
     public static Subscription onClose(Handle<?, ?> handle, Runnable listener) {
         return handle.onClose(listener);
     }
 
+    /** Calls {@link Handle#current}. */
     public static <V> V current(Handle<V, ?> handle) {
         return handle.current();
     }
 
+    /** Calls {@link ReplicatedDocument#readAny}. */
     public static <T> T readAny(ReplicatedDocument document, Class<T> type) {
         return document.readAny(type);
     }
 
+    /** Calls {@link ReplicatedDocument#findAny}. */
     public static <T> Optional<T> findAny(ReplicatedDocument document, Class<T> type) {
         return document.findAny(type);
     }
 
+    /** Calls {@link ReplicatedDocument#writeAny}. */
     public static void writeAny(ReplicatedDocument document, Object record) {
         document.writeAny(record);
     }
 
+    /** Calls {@link ReplicatedDocument#updateAnyIfPresent}. */
     public static <T> boolean updateAnyIfPresent(ReplicatedDocument document, Class<T> type, UnaryOperator<T> change) {
         return document.updateAnyIfPresent(type, change);
     }
 
+    /** Calls {@link ReplicatedDocument#writeAny}. */
     public static void writeAny(ReplicatedDocument document, Object before, Object after) {
         document.writeAny(before, after);
     }
 
+    /** Calls {@link ReplicatedDocument#updateAny}. */
     public static <T> void updateAny(ReplicatedDocument document, Class<T> type, UnaryOperator<T> change) {
         document.updateAny(type, change);
     }
 
+    /** Calls {@link ReplicatedExpiringMap#withdraw}. */
     public static <K> void withdraw(ReplicatedExpiringMap<K, ?> map, K key) {
         map.withdraw(key);
     }
 
+    /** Calls {@link ReplicatedOperations#acceptRange}. */
     public static <T, O> boolean acceptRange(
             ReplicatedOperations<T, O, ?> handle,
             SourcePartition source,
@@ -70,55 +80,68 @@ public final class HandleInternals {
         return handle.acceptRange(source, from, to, events);
     }
 
+    /** Calls {@link ReplicatedOperations#isEdited}. */
     public static boolean isEdited(ReplicatedOperations<?, ?, ?> handle) {
         return handle.isEdited();
     }
 
+    /** Calls {@link ReplicatedOperations#hasData}. */
     public static boolean hasData(ReplicatedOperations<?, ?, ?> handle) {
         return handle.hasData();
     }
 
+    /** Calls {@link ReplicatedObject#lookUp}. */
     public static <T extends Crdt<D, ?>, D extends Delta<D>, V, R> R lookUp(
             ReplicatedObject<T, D, ?> object, Lookup<? super T, V, R> query, Object key) {
         return object.lookUp(query, key);
     }
 
+    /** Calls {@link ReplicatedObject#admission}. */
     public static Admission admission(ReplicatedObject<?, ?, ?> object) {
         return object.admission();
     }
 
+    /** Calls {@link ReplicatedObject#keepIfChangeable}. */
     public static <V> V keepIfChangeable(ReplicatedObject<?, ?, ?> object, V value, ValueRole role) {
         return object.keepIfChangeable(value, role);
     }
 
+    /** Calls {@link ReplicatedObject#shown}. */
     public static <V extends @Nullable Object> V shown(ReplicatedObject<?, ?, ?> object, V stored) {
         return object.shown(stored);
     }
 
+    /** Calls {@link ReplicatedObject#wallMillis}. */
     public static long wallMillis(ReplicatedObject<?, ?, ?> object) {
         return object.wallMillis();
     }
 
+    /** Calls {@link ReplicatedObject#writer}. */
     public static ReplicaId writer(ReplicatedObject<?, ?, ?> object) {
         return object.writer();
     }
 
+    /** Calls {@link ReplicatedObject#clockWitness}. */
     public static ClockWitness clockWitness(ReplicatedObject<?, ?, ?> object) {
         return object.clockWitness();
     }
 
+    /** Calls {@link ReplicatedObject#encode}. */
     public static byte[] encode(ReplicatedObject<?, ?, ?> object, Object value) {
         return object.encode(value);
     }
 
+    /** Calls {@link ReplicatedObject#attachments}. */
     public static Attachments attachments(ReplicatedObject<?, ?, ?> object) {
         return object.attachments();
     }
 
+    /** Calls {@link ReplicatedObject#afterListeners}. */
     public static void afterListeners(ReplicatedObject<?, ?, ?> object, Runnable action) {
         object.afterListeners(action);
     }
 
+    /** Calls {@link ReplicatedObject#apply}. */
     public static <T extends Crdt<D, ?>, D extends Delta<D>> void apply(
             ReplicatedObject<T, D, ?> object, Mutator<T, D> mutator, boolean isShort) {
         object.apply(mutator, isShort);
