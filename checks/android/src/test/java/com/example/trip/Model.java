@@ -20,6 +20,7 @@ public final class Model {
 
     public record Item(String title, String note, int amount, Urgency urgency) {}
 
+    @MergeAs(Kind.DOCUMENT)
     public record Address(String street, String city) {}
 
     public record Profile(
@@ -33,6 +34,7 @@ public final class Model {
     public record Notice(String text, Optional<Author> author) {}
 
     /** The app names this only as a type argument. */
+    @MergeAs(Kind.DOCUMENT)
     public record Author(String name, int age) {}
 
     public static final class Range {

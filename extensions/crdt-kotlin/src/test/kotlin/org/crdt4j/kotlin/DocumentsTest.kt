@@ -37,7 +37,11 @@ class DocumentsTest {
 
     data class Notes(@MergeById("id") val notes: List<Note> = emptyList())
 
-    data class Profile(val name: String? = null, val settings: Settings = Settings(), val office: Address = Address("Cork", 1))
+    data class Profile(
+        val name: String? = null,
+        @MergeAs(Kind.DOCUMENT) val settings: Settings = Settings(),
+        val office: Address = Address("Cork", 1),
+    )
 
     data class Relocated(val town: String, val floor: Int, val zip: String? = null, val country: String = "IE")
 

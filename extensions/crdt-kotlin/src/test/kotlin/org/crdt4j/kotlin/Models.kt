@@ -39,7 +39,6 @@ data class Job(
     @MergeAs(Kind.REGISTER) val aliases: List<String>? = null,
 )
 
-@MergeAs(Kind.DOCUMENT)
 data class Settings(val theme: String = "light", val volume: Int = 5, val motto: String? = "hello")
 
 @JvmInline

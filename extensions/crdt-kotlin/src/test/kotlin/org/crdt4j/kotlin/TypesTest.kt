@@ -430,7 +430,7 @@ class TypesTest {
     }
 
     @Test
-    fun anUnsupportedTypeThatRelease040Accepted_isRefusedOnlyWithAValue() {
+    fun anUnsupportedType_isRefusedAtTheFirstWrite_alsoWithoutAValue() {
         val emptyAndFilled = listOf(
             WithFile() to WithFile(File("a")),
             WithRegex() to WithRegex(listOf(Regex("a"))),
@@ -439,10 +439,11 @@ class TypesTest {
         )
         for ((empty, filled) in emptyAndFilled) {
             val document = replica().doc
-            document.write(empty)
-            val message = assertThrows<IllegalArgumentException>("$filled") { document.write(filled) }.message!!
-            assertTrue("${filled.javaClass.name}.wanted" in message, message)
-            assertEquals(empty, document.find(empty::class))
+            for (record in listOf(empty, filled)) {
+                val message = assertThrows<IllegalArgumentException>("$record") { document.write(record) }.message!!
+                assertTrue("${record.javaClass.name}.wanted" in message, message)
+            }
+            assertEquals(null, document.find(empty::class))
         }
     }
 

@@ -96,6 +96,7 @@ public final class Server implements AutoCloseable {
 
     private record Paid(String seat, int cents) implements Fare {}
 
+    @MergeAs(Kind.DOCUMENT)
     private record Stop(String first, int second) {}
 
     private record Ride(

@@ -7,10 +7,13 @@ import kotlin.time.Duration.Companion.minutes
 import kotlin.time.Instant
 import kotlin.uuid.Uuid
 import kotlinx.serialization.Serializable
+import org.crdt4j.document.Kind
+import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
 
 data class Item(val title: String, val note: String = "", val amount: Int = 1, val urgency: Urgency = Urgency.TODAY)
 
+@MergeAs(Kind.DOCUMENT)
 data class Address(val street: String = "High Street", val city: String = "")
 
 @JvmInline
@@ -26,7 +29,14 @@ sealed interface Fare {
     data class Paid(val seat: Seat, val cents: Int) : Fare
 }
 
-data class Ride(val id: Uuid, val start: Instant, val length: Duration, val fare: Fare, val cars: IntRange, val stop: Pair<String, Int>) {
+data class Ride(
+    val id: Uuid,
+    val start: Instant,
+    val length: Duration,
+    val fare: Fare,
+    val cars: IntRange,
+    @MergeAs(Kind.DOCUMENT) val stop: Pair<String, Int>,
+) {
     /** Returns a ride that depends on all parts of this one. */
     fun next() = copy(start = start + length, length = length + 1.minutes, fare = Fare.Paid(Seat("$fare ${stop.first}"), cars.last))
 }
