@@ -39,7 +39,13 @@ final class CopyingViews {
     }
 
     private static <E> Set<E> ofElements(Set<E> stored, ReadCopies copies) {
-        return Collections.unmodifiableSet(new OfElements<>(stored, copies));
+        Set<E> view = new OfElements<>(stored, copies);
+        return stored instanceof PersistentSet ? view : Collections.unmodifiableSet(view);
+    }
+
+    /** Returns whether a set is the view of a {@link PersistentSet}, which a report can hold without copying it. */
+    static boolean isOfPersistentSet(Set<?> set) {
+        return set instanceof OfElements<?>;
     }
 
     private record Mapped<E>(Iterator<E> stored, UnaryOperator<E> copy) implements Iterator<E> {

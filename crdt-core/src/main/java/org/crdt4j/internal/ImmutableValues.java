@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.SortedMap;
@@ -27,9 +28,11 @@ public enum ImmutableValues {
     /** Values that a replica holds. The application cannot reach what a read-only view inside of one shows. */
     STORED;
 
-    /* A stored collection of this size is searched only once, so that a read does not take longer for a larger value. */
-    private static final int LARGE = 64;
-    private static final InstanceNotes<Boolean> SEARCHED = new InstanceNotes<>();
+    /** A value of at least this many parts is searched when it is stored or decoded, and a read only looks up the result. */
+    public static final int LARGE = 64;
+
+    /* The results for STORED. A smaller value has none, since a note would take more heap than it saves time. */
+    private static final InstanceNotes<Boolean> DECIDED = new InstanceNotes<>();
 
     /** A field whose type does not prove that its value is immutable. Its type may prove that for the elements. */
     private record Part(Function<Object, @Nullable Object> reader, boolean hasImmutableElements) {}
@@ -131,46 +134,84 @@ public enum ImmutableValues {
 
     /** Returns whether a value is known to be immutable. */
     public boolean include(@Nullable Object value) {
-        return include(value, 0);
+        return search(value, 0, 0) >= 0;
     }
 
-    private boolean include(@Nullable Object value, int depth) {
-        return value == null || value instanceof String || includeObject(value, depth);
+    /** Searches a decoded value now, so that no read has to. */
+    public static void decide(Object decoded) {
+        var _ = STORED.include(decoded);
     }
 
-    private boolean includeObject(Object value, int depth) {
+    /* Each search gets the number of parts that have been visited, and returns it with its own parts added. It returns the complement of
+     * that number, which is negative, if it has found a changeable part. */
+    private int search(@Nullable Object value, int depth, int visited) {
+        int next = visited < Integer.MAX_VALUE - 2 * LARGE ? visited + 1 : visited;
+        return value == null || value instanceof String ? next : searchObject(value, depth, next);
+    }
+
+    private int searchObject(Object value, int depth, int visited) {
         if (value instanceof Optional<?> optional) {
-            return depth <= Contents.MAX_DEPTH && include(optional.orElse(null), depth + 1);
+            return depth > Contents.MAX_DEPTH ? ~visited : search(optional.orElse(null), depth + 1, visited);
         }
         Kind kind = KINDS.get(value.getClass());
         if (kind.form == Form.IMMUTABLE) {
-            return true;
-        } else if (depth > Contents.MAX_DEPTH) {
-            return false;
-        } else if (kind.form != Form.OTHER) {
-            return isFixed(kind, depth) && includeContentOf(value, kind.form, depth + 1);
+            return visited;
+        } else if (depth > Contents.MAX_DEPTH || (kind.form != Form.OTHER && !isFixed(kind, depth))) {
+            return ~visited;
         } else if (value instanceof AbstractMap.SimpleImmutableEntry<?, ?> entry) {
-            return include(entry.getKey(), depth + 1) && include(entry.getValue(), depth + 1);
+            return searchEntry(entry, depth + 1, visited);
+        } else if (value instanceof ReadOnlySet<?> set && set.hasFewSimpleElements()) {
+            return visited;
+        } else if (kind.form != Form.OTHER) {
+            return searchOnce(value, kind.form, null, depth, visited);
         }
         Shape shape = SHAPES.get(value.getClass());
-        return shape.isFinal && (shape.hasEquals || this != KEYS) && includePartsOf(value, shape, depth + 1);
+        if (!shape.isFinal || (this == KEYS && !shape.hasEquals)) {
+            return ~visited;
+        }
+        return shape.parts.isEmpty() ? visited : searchOnce(value, Form.OTHER, shape, depth, visited);
     }
 
-    private boolean includePartsOf(Object value, Shape shape, int depth) {
-        for (int index = 0; index < shape.parts.size(); index++) {
+    /* The first two parts are a value and its Optional. The others are looked up only in what is large, such as a report of a large value. */
+    private int searchOnce(Object value, Form form, @Nullable Shape shape, int depth, int visited) {
+        Boolean decided = this == STORED && (visited <= 2 || visited >= LARGE) ? DECIDED.of(value) : null;
+        if (decided != null) {
+            int counted = visited < Integer.MAX_VALUE - 2 * LARGE ? visited + LARGE : visited;
+            return decided ? counted : ~counted;
+        }
+        int result = switch (form) {
+            case MAP -> searchEntriesOf((Map<?, ?>) value, depth + 1, visited);
+            case INDEXED_LIST -> searchItemsOf((List<?>) value, depth + 1, visited);
+            case COLLECTION -> searchElementsOf((Collection<?>) value, depth + 1, visited);
+            default -> searchPartsOf(value, Objects.requireNonNull(shape), depth + 1, visited);
+        };
+        /* What is immutable when it is written is so when it is stored, but a written value that is not gets replaced by its copy. */
+        if (result >= 0 ? result - visited >= LARGE : this == STORED && ~result - visited >= LARGE) {
+            note(value, result >= 0);
+        }
+        return result;
+    }
+
+    private static void note(Object value, boolean isImmutable) {
+        if (DECIDED.of(value) == null) {
+            DECIDED.keep(value, isImmutable);
+        }
+    }
+
+    private int searchPartsOf(Object value, Shape shape, int depth, int visited) {
+        int result = visited;
+        for (int index = 0; index < shape.parts.size() && result >= 0; index++) {
             Part part = shape.parts.get(index);
             Object content = part.reader.apply(value);
             if (shape.isBean && (content instanceof Collection || content instanceof Map)) {
-                return false;
-            }
-            boolean isImmutable = (content != null && part.hasImmutableElements)
-                    ? isFixed(KINDS.get(content.getClass()), depth)
-                    : include(content, depth);
-            if (!isImmutable) {
-                return false;
+                result = ~result;
+            } else if (content == null || !part.hasImmutableElements) {
+                result = search(content, depth, result);
+            } else if (!isFixed(KINDS.get(content.getClass()), depth)) {
+                result = ~result;
             }
         }
-        return true;
+        return result;
     }
 
     /* A view that is not inside of a value is the snapshot of a whole object, which is too large to search. */
@@ -182,56 +223,46 @@ public enum ImmutableValues {
         return mutability == Mutability.FIXED_ELEMENTS && !container.isSorted;
     }
 
-    private boolean includeContentOf(Object container, Form form, int depth) {
-        if (container instanceof ReadOnlySet<?> set && set.hasFewSimpleElements()) {
-            return true;
+    private int searchEntriesOf(Map<?, ?> map, int depth, int visited) {
+        if (map.isEmpty()) {
+            return visited;
         }
-        int size = switch (form) {
-            case MAP -> ((Map<?, ?>) container).size();
-            case INDEXED_LIST -> ((List<?>) container).size();
-            default -> ((Collection<?>) container).size();
-        };
-        boolean isNoted = this == STORED && size >= LARGE;
-        if (size == 0 || (isNoted && SEARCHED.of(container) != null)) {
-            return true;
-        }
-        boolean isImmutable = switch (form) {
-            case MAP -> includeEntriesOf((Map<?, ?>) container, depth);
-            case INDEXED_LIST -> includeItemsOf((List<?>) container, depth);
-            default -> includeElementsOf((Collection<?>) container, depth);
-        };
-        if (isImmutable && isNoted) {
-            SEARCHED.keep(container, true);
-        }
-        return isImmutable;
-    }
-
-    private boolean includeEntriesOf(Map<?, ?> map, int depth) {
+        int result = visited;
         Map<?, ?> content = map instanceof ReadOnlyMap<?, ?> view ? view.content() : map;
         for (Map.Entry<?, ?> entry : content.entrySet()) {
-            if (!include(entry.getKey(), depth) || !include(entry.getValue(), depth)) {
-                return false;
+            result = searchEntry(entry, depth, result);
+            if (result < 0) {
+                break;
             }
         }
-        return true;
+        return result;
+    }
+
+    private int searchEntry(Map.Entry<?, ?> entry, int depth, int visited) {
+        int result = search(entry.getKey(), depth, visited);
+        return result < 0 ? result : search(entry.getValue(), depth, result);
     }
 
     /* It needs no iterator. */
-    private boolean includeItemsOf(List<?> list, int depth) {
-        for (int index = 0; index < list.size(); index++) {
-            if (!include(list.get(index), depth)) {
-                return false;
-            }
+    private int searchItemsOf(List<?> list, int depth, int visited) {
+        int result = visited;
+        for (int index = 0; index < list.size() && result >= 0; index++) {
+            result = search(list.get(index), depth, result);
         }
-        return true;
+        return result;
     }
 
-    private boolean includeElementsOf(Collection<?> elements, int depth) {
+    private int searchElementsOf(Collection<?> elements, int depth, int visited) {
+        if (elements.isEmpty()) {
+            return visited;
+        }
+        int result = visited;
         for (Object element : elements instanceof ReadOnlySet<?> view ? view.content() : elements) {
-            if (!include(element, depth)) {
-                return false;
+            result = search(element, depth, result);
+            if (result < 0) {
+                break;
             }
         }
-        return true;
+        return result;
     }
 }

@@ -43,7 +43,9 @@ public final class PersistentSet<E> extends AbstractSet<E> implements Serializab
 
     /** {@return an immutable set with the same elements} Like {@link Set#copyOf}, but a persistent set is not copied either. */
     public static <E> Set<E> immutable(Set<E> elements) {
-        return elements instanceof PersistentSet<E> ? elements : Sets.copyOf(elements);
+        return elements instanceof PersistentSet<E> || CopyingViews.isOfPersistentSet(elements)
+                ? elements
+                : Sets.copyOf(elements);
     }
 
     /** {@return a set with further elements} It is this set if none of them is new. */

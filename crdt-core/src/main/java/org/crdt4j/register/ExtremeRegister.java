@@ -31,7 +31,7 @@ public abstract sealed class ExtremeRegister<V extends Comparable<? super V>>
      */
     @Override
     public Optional<V> value() {
-        return state().value();
+        return shown(state().value());
     }
 
     /**

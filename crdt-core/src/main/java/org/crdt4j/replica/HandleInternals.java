@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
@@ -145,5 +146,15 @@ public final class HandleInternals {
     public static <T extends Crdt<D, ?>, D extends Delta<D>> void apply(
             ReplicatedObject<T, D, ?> object, Mutator<T, D> mutator, boolean isShort) {
         object.apply(mutator, isShort);
+    }
+
+    public static <T extends Crdt<D, ?>, D extends Delta<D>, R> R readStored(
+            ReplicatedObject<T, D, ?> object, Function<? super T, ? extends R> query) {
+        return object.readStored(query);
+    }
+
+    public static <T extends Crdt<D, ?>, D extends Delta<D>> void updateStored(
+            ReplicatedObject<T, D, ?> object, Consumer<? super T> mutators) {
+        object.updateStored(mutators);
     }
 }

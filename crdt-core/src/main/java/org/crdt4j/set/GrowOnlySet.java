@@ -19,10 +19,12 @@ import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
+import org.crdt4j.internal.FunctionCopies;
 import org.crdt4j.internal.ValueRole;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set that only grows (G-set).
@@ -53,6 +55,7 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
 
     private final LiveElements<E> live = new LiveElements<>();
     private final transient UnaryOperator<Object> admission;
+    private transient @Nullable FunctionCopies copies;
 
     /** Creates an empty set. */
     public GrowOnlySet() {
@@ -101,13 +104,13 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
 
     @Override
     public Set<E> elements() {
-        return live.view();
+        return FunctionCopies.keys(copies, live.view());
     }
 
     /** Returns the current elements. Takes O(1). */
     @Override
     public Set<E> value() {
-        return live.snapshot().all();
+        return FunctionCopies.keys(copies, live.snapshot().all());
     }
 
     /** Iterates over {@link #value}, so the set may be changed meanwhile. */
@@ -214,6 +217,15 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
     @Override
     public String toString() {
         return "GrowOnlySet" + live.now();
+    }
+
+    @InternalApi
+    @Override
+    @SuppressWarnings("exports") // only this library calls it
+    protected @Nullable FunctionCopies showCopies(@Nullable FunctionCopies shown) {
+        FunctionCopies before = copies;
+        copies = shown;
+        return before;
     }
 
     @JsonCreator

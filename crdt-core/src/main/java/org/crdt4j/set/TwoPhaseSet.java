@@ -25,11 +25,13 @@ import org.crdt4j.crdt.SerializableObject;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.internal.FunctionCopies;
 import org.crdt4j.internal.ValueRole;
 import org.crdt4j.reports.SetChangeCollector;
 import org.crdt4j.serial.CrdtSerializer;
 import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set in which a removed element can never be added again (2P-set).
@@ -68,6 +70,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     private final LiveElements<E> present = new LiveElements<>();
     private final LiveElements<E> removed = new LiveElements<>();
     private final transient UnaryOperator<Object> admission;
+    private transient @Nullable FunctionCopies copies;
 
     /** Creates an empty set. */
     public TwoPhaseSet() {
@@ -125,13 +128,13 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
 
     @Override
     public Set<E> elements() {
-        return present.view();
+        return FunctionCopies.keys(copies, present.view());
     }
 
     /** Returns the current elements. Takes O(1). */
     @Override
     public Set<E> value() {
-        return present.snapshot().all();
+        return FunctionCopies.keys(copies, present.snapshot().all());
     }
 
     /** Iterates over {@link #value}, so the set may be changed meanwhile. */
@@ -382,6 +385,15 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         private Object writeReplace() {
             return SerialForm.of(this);
         }
+    }
+
+    @InternalApi
+    @Override
+    @SuppressWarnings("exports") // only this library calls it
+    protected @Nullable FunctionCopies showCopies(@Nullable FunctionCopies shown) {
+        FunctionCopies before = copies;
+        copies = shown;
+        return before;
     }
 
     @JsonCreator

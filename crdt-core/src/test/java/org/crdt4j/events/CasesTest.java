@@ -249,6 +249,16 @@ final class CasesTest {
     }
 
     @Test
+    void refunds_run_althoughTheResultOfWithRefundsIsDropped() {
+        List<String> refunded = new ArrayList<>();
+        cases.withRefunds((_, refund) -> refunded.add(refund.service()));
+        decide("p");
+        cases.reject("p", "fraud", START);
+        cases.upkeep(outbox);
+        assertEquals(1, refunded.size());
+    }
+
+    @Test
     void dueRefund_isKept_onlyIfTheApplicationAsksForRefunds() {
         Cases<Integer> failing = at(world.a).withRefunds((key, refund) -> {
             throw new IllegalStateException("no bank");

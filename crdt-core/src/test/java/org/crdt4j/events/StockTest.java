@@ -187,6 +187,17 @@ final class StockTest {
     }
 
     @Test
+    void shipments_run_althoughTheResultOfWithShipmentsIsDropped() {
+        List<String> shipped = new ArrayList<>();
+        stock.withShipments((_, order) -> shipped.add(order.id()));
+        stock.deliver("tea", "d", 5, world.ago(9));
+        stock.order("tea", "o", 2, START);
+        world.pass(HOUR.multipliedBy(2));
+        stock.upkeep(world.now, (key, _) -> acted.add(key));
+        assertEquals(List.of("o"), shipped);
+    }
+
+    @Test
     void dueShipment_outlastsItsOrder_andEndsWithACancellation() {
         Stock failing = at(world.a).withShipments((key, order) -> {
             throw new IllegalStateException("no carrier");

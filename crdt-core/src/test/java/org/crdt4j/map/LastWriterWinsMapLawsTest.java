@@ -26,8 +26,8 @@ import org.crdt4j.testkit.Subject;
 
 /**
  * The laws of {@link LastWriterWinsMap}: the value of a key is the greatest of its remaining writes, by time, replica and number; removals
- * are writes. A write leaves only the greatest of itself and those that its author saw; without an explicit time, it is always greater than
- * these.
+ * are writes. A write replaces those that its author saw, unless it has an explicit time and one of them is later.
+ *
  */
 public final class LastWriterWinsMapLawsTest {
 

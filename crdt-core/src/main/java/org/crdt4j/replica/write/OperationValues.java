@@ -5,7 +5,6 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireOutput;
-import org.crdt4j.internal.ImmutableValues;
 import org.crdt4j.internal.ValueRole;
 
 /** Finds the values and keys in an operation of any type, by letting its format write them. */
@@ -20,9 +19,7 @@ final class OperationValues implements WireOutput {
 
     /** Checks each changeable value of an operation. If there is one, returns the operation as peers decode it. */
     static <O> O keep(O operation, WireFormat<O> format, Admission admission) {
-        if (ImmutableValues.KEYS.include(operation)) {
-            return operation;
-        }
+
         OperationValues values = new OperationValues(admission);
         format.write(operation, values);
         return values.hasChangeable
@@ -31,10 +28,8 @@ final class OperationValues implements WireOutput {
     }
 
     private void check(Object value, ValueRole role) {
-        if (!role.needsNoCopy(value)) {
-            admission.keep(value, role);
-            hasChangeable = true;
-        }
+        hasChangeable |= !role.needsNoCopy(value);
+        var _ = admission.keepIfChangeable(value, role);
     }
 
     @Override
