@@ -7,9 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The documents are objects of two replicas. */
 final class ReusedNameInAReplicaTest extends ReusedNameCases {
@@ -34,7 +38,9 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        replicas.get(0).object("doc/" + NAME, ReplicatedYDocument.type()).delete();
+        replicas.get(0)
+                .object("doc/" + NAME, ReplicatedYDocument.type())
+                .update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
         settle();
     }
 
@@ -84,5 +90,23 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
         delete();
 
         assertEquals(Set.of(), replicas.get(0).names());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction) {
+        byte[] copy = copyAfterTyping("secret");
+        Consumer<ReplicaObjects> erasing = objects ->
+                objects.object("doc/" + NAME, ReplicatedYDocument.type()).delete();
+        if (isInATransaction) {
+            replicas.get(0).update(erasing::accept);
+        } else {
+            erasing.accept(replicas.get(0));
+        }
+        settle();
+
+        assertRefusedInBothOrders(copy);
+        assertAdmitted(writingBeforeItConnects("new"));
+        assertEquals("new", text());
     }
 }

@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.op.OperationObject;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -17,6 +19,8 @@ import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.deletion.DeletionRecord;
 import org.crdt4j.yjs.deletion.RecordsInStore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The document is deleted within its space. */
 class ReusedNameInSpacesTest extends ReusedNameCases {
@@ -38,7 +42,9 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        first().space(SPACE).object("document", ReplicatedYDocument.type()).delete();
+        first().space(SPACE)
+                .object("document", ReplicatedYDocument.type())
+                .update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
         settle();
     }
 
@@ -187,5 +193,23 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
 
         assertRefused(early(madrid, copy));
         assertAdmitted(new Page(madrid, NAME, "writer"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction) {
+        byte[] copy = copyAfterTyping("secret");
+        Consumer<ReplicaObjects> erasing = objects ->
+                objects.object("document", ReplicatedYDocument.type()).delete();
+        if (isInATransaction) {
+            first().space(SPACE).update(erasing::accept);
+        } else {
+            erasing.accept(first().space(SPACE));
+        }
+        settle();
+
+        assertRefusedInBothOrders(copy);
+        assertAdmitted(writingBeforeItConnects("new"));
+        assertEquals("new", text());
     }
 }
