@@ -148,11 +148,13 @@ public final class HandleInternals {
         object.apply(mutator, isShort);
     }
 
+    /** Runs a query of the library, which sees the stored values. */
     public static <T extends Crdt<D, ?>, D extends Delta<D>, R> R readStored(
             ReplicatedObject<T, D, ?> object, Function<? super T, ? extends R> query) {
         return object.readStored(query);
     }
 
+    /** Runs mutators of the library, which see the stored values. */
     public static <T extends Crdt<D, ?>, D extends Delta<D>> void updateStored(
             ReplicatedObject<T, D, ?> object, Consumer<? super T> mutators) {
         object.updateStored(mutators);
