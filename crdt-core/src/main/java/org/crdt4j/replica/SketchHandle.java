@@ -43,7 +43,7 @@ public abstract sealed class SketchHandle<T extends Sketch> extends Handle<Long,
      */
     public final void add(String element) {
         Objects.requireNonNull(element, "element");
-        object.updateStored(sketch -> sketch.add(element));
+        object.apply(sketch -> sketch.add(element));
     }
 
     /**
@@ -52,7 +52,7 @@ public abstract sealed class SketchHandle<T extends Sketch> extends Handle<Long,
      * @param element the number
      */
     public final void add(long element) {
-        object.updateStored(sketch -> sketch.add(element));
+        object.apply(sketch -> sketch.add(element));
     }
 
     /**
@@ -62,7 +62,7 @@ public abstract sealed class SketchHandle<T extends Sketch> extends Handle<Long,
      */
     public final void add(UUID element) {
         Objects.requireNonNull(element, "element");
-        object.updateStored(sketch -> sketch.add(element));
+        object.apply(sketch -> sketch.add(element));
     }
 
     /**
@@ -72,6 +72,6 @@ public abstract sealed class SketchHandle<T extends Sketch> extends Handle<Long,
      */
     public final void add(byte[] element) {
         Objects.requireNonNull(element, "element");
-        object.updateStored(sketch -> sketch.add(element));
+        object.apply(sketch -> sketch.add(element));
     }
 }

@@ -215,6 +215,11 @@ public final class Roster<L> {
         return refused;
     }
 
+    /** Returns whether {@link #cutAll} is in effect. */
+    public boolean isEverythingCut() {
+        return everythingCut;
+    }
+
     private boolean isCut(Identity peer) {
         return isCut(peer.replica(), peer.name());
     }

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which calls of a replica wait while its node fetches the first data. */
+final class WaitForFirstDataTest {
+    private final Replica replica = Replica.builder("pod").open();
+    private final AttachedNode node = replica.attachNode(this::hasData);
+    private boolean hasData;
+    private int waits;
+
+    private boolean hasData() {
+        return hasData;
+    }
+
+    private boolean await() {
+        waits++;
+        return hasData;
+    }
+
+    @BeforeEach
+    void delay() {
+        node.delayFirstReads(this::await);
+    }
+
+    @AfterEach
+    void close() {
+        replica.close();
+    }
+
+    @Test
+    void readsAndChangesThatDependOnTheValue_wait() {
+        replica.map("map").put("key", 1);
+        List<Runnable> calls = List.of(
+                () -> replica.map("map").get("key"),
+                () -> replica.map("absent").containsKey("key"),
+                () -> replica.map("map").snapshot(),
+                () -> replica.counter("counter").value(),
+                () -> replica.register("register").value(),
+                () -> replica.text("text").length(),
+                () -> replica.document("document").toMap(),
+                () -> replica.document("document").update(it -> it.at("limit").assign(1)),
+                () -> replica.names("m").count(),
+                () -> replica.plainValue("map"),
+                () -> replica.update(tx -> tx.map("map").get("key")),
+                () -> replica.set("set").remove("element"),
+                () -> replica.set("set").delete(),
+                () -> replica.map("map").clear());
+        for (int index = 0; index < calls.size(); index++) {
+            waits = 0;
+            calls.get(index).run();
+            assertTrue(waits > 0, "call " + index);
+        }
+    }
+
+    @Test
+    void plainWrites_subscriptions_andTheReadsOfListeners_doNotWait() {
+        replica.onChange("", _ -> replica.map("map").get("key"));
+        replica.map("map").onChange(_ -> replica.names(), _ -> {});
+        replica.onPush(_ -> replica.names());
+
+        replica.map("map").put("key", 1);
+        replica.map("map").putAll(Map.of("other", "x".repeat(100)));
+        replica.set("set").add("element");
+        replica.counter("counter").increment();
+        replica.pnCounter("pn").increment();
+        replica.register("register").assign(1);
+        replica.expiringMap("leases").put("key", 1, Duration.ofMinutes(1));
+
+        assertEquals(0, waits);
+        assertEquals(0, replica.stats().listenerFailures());
+    }
+
+    @Test
+    void transaction_waitsOnlyBeforeItTakesTheLock() {
+        replica.update(tx -> replica.map("map").get(tx.set("set").size()));
+
+        assertEquals(1, waits);
+    }
+
+    @Test
+    void onceTheWaitIsOver_noReadAsksAgain_notEvenWithTheNextNode() {
+        hasData = true;
+        replica.map("map").get("key");
+        node.stop();
+
+        replica.attachNode(() -> false).delayFirstReads(this::await);
+        replica.map("map").get("key");
+
+        assertEquals(1, waits);
+    }
+}
