@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Which calls of a replica wait while its node fetches the first data. */
 final class WaitForFirstDataTest {
     private final Replica replica = Replica.builder("pod").open();
-    private final AttachedNode node = replica.attachNode(this::hasData);
+    private final AttachedNode node = replica.parts().attachNode(this::hasData);
     private boolean hasData;
     private int waits;
 
@@ -49,6 +49,7 @@ final class WaitForFirstDataTest {
                 () -> replica.text("text").length(),
                 () -> replica.document("document").toMap(),
                 () -> replica.document("document").update(it -> it.at("limit").assign(1)),
+                () -> replica.names(),
                 () -> replica.names("m").count(),
                 () -> replica.plainValue("map"),
                 () -> replica.update(tx -> tx.map("map").get("key")),
@@ -93,7 +94,7 @@ final class WaitForFirstDataTest {
         replica.map("map").get("key");
         node.stop();
 
-        replica.attachNode(() -> false).delayFirstReads(this::await);
+        replica.parts().attachNode(() -> false).delayFirstReads(this::await);
         replica.map("map").get("key");
 
         assertEquals(1, waits);
