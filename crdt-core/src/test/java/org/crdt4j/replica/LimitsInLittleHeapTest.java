@@ -14,10 +14,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridClock;
@@ -28,9 +30,14 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
 import org.crdt4j.counter.Tally;
 import org.crdt4j.crdt.Tagged;
+import org.crdt4j.document.Kind;
+import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeByKey;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.op.CausalDelivery;
+import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.sequence.AllAuthors;
+import org.crdt4j.sequence.Text;
 import org.crdt4j.testing.Jvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +49,15 @@ class LimitsInLittleHeapTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final Duration PROCESSOR_TIME = Duration.ofSeconds(10);
     private static final int FEW_MEGABYTES = 8;
+    private static final String ONE_CALL = "a sixteenth of the heap";
+
+    record Upload(String name, byte[] content) {}
+
+    record Album(
+            @MergeByKey Map<Integer, byte[]> photos,
+            @MergeByKey Map<Integer, String> captions) {}
+
+    record Page(String title, @MergeAs(Kind.TEXT) String body) {}
 
     @Test
     void eachLimit_refusesCheaply() throws Exception {
@@ -63,6 +79,10 @@ class LimitsInLittleHeapTest {
         values();
         names();
         transactions();
+        largeCalls();
+        largeTexts();
+        largeRecords();
+        operationAndListeners();
         messages();
         otherLimits();
         waitingOperations();
@@ -121,25 +141,110 @@ class LimitsInLittleHeapTest {
         byte[] bytes = new byte[900_000];
         write(
                 "texts in many objects",
-                "maxMessageBytes",
+                ONE_CALL,
                 1_000,
                 it -> it.update(
                         tx -> times(1_000, index -> tx.register("x" + index).assign(text))));
         write(
                 "arrays in many objects",
-                "maxMessageBytes",
+                ONE_CALL,
                 1_000,
                 it -> it.update(
                         tx -> times(1_000, index -> tx.register("x" + index).assign(bytes))));
         write(
                 "arrays in one object",
-                "maxMessageBytes",
+                ONE_CALL,
                 1_000,
                 it -> it.update(tx -> times(1_000, index -> tx.map("x").put(index, bytes))));
 
         Replica replica = Replica.builder("limits").open();
         replica.update(tx -> times(400, index -> tx.register("x").assign(bytes)));
         assertEquals(Set.of("x"), replica.names(), "replaced values do not count");
+    }
+
+    private static <V> Map<Integer, V> entries(int count, V value) {
+        return IntStream.range(0, count).boxed().collect(Collectors.toMap(index -> index, _ -> value));
+    }
+
+    private static void largeCalls() {
+        byte[] bytes = new byte[1_000_000];
+        String text = "x".repeat(1_000_000);
+        write("putAll", ONE_CALL, 150, it -> it.map("x").putAll(entries(45, bytes)));
+        write("addAll of a list", ONE_CALL, 150, it -> it.list("x").addAll(Collections.nCopies(45, text)));
+        List<List<Object>> elements = IntStream.range(0, 45)
+                .mapToObj(index -> List.<Object>of(index, text))
+                .toList();
+        write("addAll of a set", ONE_CALL, 150, it -> it.set("x").addAll(elements));
+        try (Replica replica =
+                Replica.builder("limits").storage(new InMemoryStorage()).open()) {
+            replica.map("x").putAll(entries(15, bytes));
+            assertEquals(15, replica.map("x").size(), "a call below the limit");
+        }
+    }
+
+    private static void largeTexts() {
+        String text = "x".repeat(30_000_000);
+        write("long text", ONE_CALL, FEW_MEGABYTES, it -> it.text("x").append(text));
+        write("long edit", ONE_CALL, FEW_MEGABYTES, it -> it.text("x").edit("", text));
+        write("long rich text", ONE_CALL, FEW_MEGABYTES, it -> it.richText("x").append(text));
+        write(
+                "long nested text",
+                ONE_CALL,
+                FEW_MEGABYTES,
+                it -> it.mapOf("x", Text.type()).update("key", nested -> nested.append(text)));
+        write(
+                "long text in a record",
+                ONE_CALL,
+                FEW_MEGABYTES,
+                it -> it.document("x").write(new Page("a", text)));
+        String wide = "\u4e2d".repeat(10_000_000);
+        write("wide characters", ONE_CALL, FEW_MEGABYTES, it -> it.text("x").append(wide));
+        try (Replica replica =
+                Replica.builder("limits").storage(new InMemoryStorage()).open()) {
+            replica.text("x").append(text.substring(0, 15_000_000));
+            assertEquals(15_000_000, replica.text("x").length(), "a text below the limit");
+        }
+    }
+
+    private static void largeRecords() {
+        Album photos = new Album(entries(150, new byte[1_000_000]), Map.of());
+        write("many arrays in a record", ONE_CALL, 150, it -> it.document("x").write(photos));
+        Album captions = new Album(Map.of(), entries(45, "x".repeat(1_000_000)));
+        write("many strings in a record", ONE_CALL, 150, it -> it.document("x").write(captions));
+        try (Replica replica = Replica.builder("limits").open()) {
+            for (int count = 4; count <= 20; count += 4) {
+                Map<Integer, byte[]> distinct = entries(count, new byte[1_000_000]);
+                distinct.replaceAll((_, photo) -> photo.clone());
+                replica.document("x").write(new Album(distinct, Map.of()));
+            }
+            assertEquals(Set.of("x"), replica.names(), "the parts of a record that do not change do not count");
+        }
+        byte[] large = new byte[100_000_000];
+        write(
+                "array in a record",
+                ONE_CALL,
+                FEW_MEGABYTES,
+                it -> it.document("x").write(new Upload("a", large)));
+        write(
+                "array by path",
+                ONE_CALL,
+                FEW_MEGABYTES,
+                it -> it.document("x").update(root -> root.at("content").assign(large)));
+    }
+
+    private static void operationAndListeners() {
+        String large = "x".repeat(70_000_000);
+        write(
+                "operation",
+                "max",
+                FEW_MEGABYTES,
+                it -> it.operations("x", OpAddWinsSet.<String>type()).update(set -> set.add(large)));
+        try (Replica replica =
+                Replica.builder("limits").listenerExecutor(_ -> {}).open()) {
+            replica.register("x").onChange(_ -> {});
+            times(40_000, index -> replica.register("x").assign(index + "x".repeat(10_000)));
+            assertEquals(Set.of("x"), replica.names(), "400 MB of changes for a listener that is never called");
+        }
     }
 
     private static void messages() {

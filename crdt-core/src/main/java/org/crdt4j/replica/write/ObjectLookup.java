@@ -7,6 +7,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.document.Document;
+import org.crdt4j.internal.CallSize;
 import org.crdt4j.replica.store.Attachments;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -76,9 +77,9 @@ public final class ObjectLookup {
         unreadable.readAll();
     }
 
-    /** Returns the checks for the values of an object. Needs no lock. */
+    /** Returns the checks for the values that one call writes to an object. Needs no lock. */
     public Admission admission(String object) {
-        return admission(object, bytes -> {});
+        return admission(object, new CallSize());
     }
 
     Admission admission(String object, IntConsumer admitted) {
@@ -103,7 +104,13 @@ public final class ObjectLookup {
     /** Returns mutators of the application whose values are checked before they are put into an object. */
     public <T> Consumer<T> checking(Admission admission, Consumer<? super T> mutators) {
         return crdt -> valueChecks.during(
-                crdt instanceof Document ? admission.inDocument() : admission, () -> mutators.accept(crdt));
+                crdt instanceof Document ? inDocument(admission) : admission, () -> mutators.accept(crdt));
+    }
+
+    /* The size of a record is checked before its write begins, which must not be refused halfway. */
+    private ValueChecks.Check inDocument(Admission admission) {
+        boolean isOfOneCall = admission.admitted() instanceof CallSize;
+        return (isOfOneCall ? admission(admission.object(), _ -> {}) : admission).inDocument();
     }
 
     /** Begins a transaction. */

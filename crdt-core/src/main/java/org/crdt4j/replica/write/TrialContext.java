@@ -7,6 +7,7 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.hooks.DeclaredChanges;
+import org.crdt4j.internal.CallSize;
 
 /**
  * The context of the empty object on which an update is tried. It knows the registered classes, so that a record gets its real form.
@@ -14,9 +15,14 @@ import org.crdt4j.hooks.DeclaredChanges;
  * @param events supplies the dots and times
  * @param declaredChanges what the codec declares
  * @param admission checks each value that a mutator is given
+ * @param size refuses values that are too large together
  */
-record TrialContext(ReplicaContext events, DeclaredChanges declaredChanges, Consumer<Object> admission)
+record TrialContext(ReplicaContext events, DeclaredChanges declaredChanges, Consumer<Object> admission, CallSize size)
         implements ReplicaContext {
+
+    TrialContext(ReplicaContext events, DeclaredChanges declaredChanges, Consumer<Object> admission) {
+        this(events, declaredChanges, admission, new CallSize());
+    }
 
     @Override
     public ReplicaId replica() {
@@ -34,7 +40,13 @@ record TrialContext(ReplicaContext events, DeclaredChanges declaredChanges, Cons
     }
 
     @Override
+    public void admitText(CharSequence text) {
+        CallSize.check(text);
+    }
+
+    @Override
     public void admit(Object value) {
         admission.accept(value);
+        size.add(CallSize.bytesOf(value));
     }
 }
