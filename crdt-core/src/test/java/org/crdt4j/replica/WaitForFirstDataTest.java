@@ -55,7 +55,8 @@ final class WaitForFirstDataTest {
                 () -> replica.update(tx -> tx.map("map").get("key")),
                 () -> replica.set("set").remove("element"),
                 () -> replica.set("set").delete(),
-                () -> replica.map("map").clear());
+                () -> replica.map("map").clear(),
+                () -> replica.expiringMap("leases").renew("key"));
         for (int index = 0; index < calls.size(); index++) {
             waits = 0;
             calls.get(index).run();
