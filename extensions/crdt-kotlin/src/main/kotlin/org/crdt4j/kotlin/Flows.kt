@@ -52,7 +52,7 @@ public fun <V : Any> Handle<V, *>.snapshots(onUnreadable: (Exception) -> Unit): 
  *   The flow goes on with the next change, unless this function throws
  */
 public fun <T : Any> ReplicatedDocument.watch(type: KClass<T>, onUnreadable: (Exception) -> Unit): Flow<T?> =
-    reading(::onClose, { changed -> onChange { changed() } }, { if (it is IllegalArgumentException) throw it else onUnreadable(it) }) {
+    reading({ HandleInternals.onClose(this, it) }, { changed -> onChange { changed() } }, { if (it is IllegalArgumentException) throw it else onUnreadable(it) }) {
         find(type)
     }.distinctUntilChanged(::haveSameContent)
 
