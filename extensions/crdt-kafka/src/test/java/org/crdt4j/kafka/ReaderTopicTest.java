@@ -106,6 +106,41 @@ final class ReaderTopicTest {
     }
 
     @Test
+    void firstRecordsWaitToo_sinceTheirTopicCouldBeReplacedUnnoticed() {
+        var sold = counter("silent at first");
+        topic.answersInTime = false;
+        sell(partition, 10);
+        readers.open(topic, sold);
+        assertEquals("", readers.pollFor(21));
+        assertEquals(0L, sold.value());
+
+        topic.answersInTime = true;
+
+        assertEquals("", readers.pollFor(21));
+        assertEquals(10L, sold.value());
+    }
+
+    @Test
+    void brokersThatFallSilentWhileTheFirstRecordsAreCounted_leaveTheObjectWithTheirId() {
+        var sold = counter("silent at once");
+        sell(partition, 10);
+        var reader = readers.open(topic, sold);
+        for (int poll = 0; poll < 20 && sold.position(partition.source()) == 0; poll++) {
+            reader.poll(Duration.ZERO, _ -> {
+                topic.answersInTime = false;
+                return OpPnCounter::increment;
+            });
+        }
+        long counted = sold.position(partition.source());
+        topic.createAgain();
+        sell(partition, 14);
+        topic.answersInTime = true;
+
+        assertTrue(readers.pollFor(30).startsWith("WRONG_TOPIC"));
+        assertEquals(counted, sold.value());
+    }
+
+    @Test
     void brokersWithoutIds_holdUpNoRecord() {
         var sold = counter("moved");
         sell(partition, 10);
