@@ -24,6 +24,8 @@ import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A device whose user is denied deletes a space only if the server does not need that copy. */
 @Tag("slow")
@@ -172,6 +174,38 @@ final class DenialAfterRestoreTest {
 
         awaitTheDeletion();
         assertEquals(Set.of("monday", "tuesday"), days(restored.space("s")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void lostNotesOfTheLibraryDoNotKeepTheCopyAtALaterRevocation(boolean hasRule, boolean losesContent) {
+        add(server.space("s"), "monday");
+        Store backup = Devices.backup(database);
+        if (losesContent) {
+            addOnTheDevice("s", "tuesday");
+        }
+        int entries = database.read("s", 0).entries().size();
+        Server expiring =
+                devices.server(database, settings -> settings.timeToLive("days", Duration.ofHours(1)), limits -> limits);
+        Set<Object> days = days(expiring.space("s"));
+        until(() -> database.read("s", 0).entries().size() > entries);
+        ann.syncedAt(expiring, "s");
+        Device bob = devices.device("bob", expiring);
+        bob.synced("s");
+        Server restored = devices.server(
+                backup,
+                settings -> settings.timeToLive("days", Duration.ofHours(1)),
+                limits -> hasRule ? limits.rule((_, _) -> Verdict.refuse("no change is allowed")) : limits);
+        ann.syncedAt(restored, "s");
+        assertEquals(days, days(bob.syncedAt(restored, "s")));
+
+        connectWithoutAccess(restored);
+
+        awaitTheDeletion();
+        assertEquals(days, days(restored.space("s")));
+        add(restored.space("s"), "friday");
+        assertEquals(days(restored.space("s")), days(bob.synced("s")));
+        assertEquals(days(restored.space("s")), days(devices.device("eve", restored).synced("s")));
     }
 
     @Test

@@ -55,6 +55,7 @@ final class WorkAfterRestoreTest {
                 database, settings -> settings.timeToLive("tools", Duration.ofHours(1)), endpoint -> endpoint);
         assertEquals(1, expiring.space("s").set("tools").size());
         Line.until(() -> database.read("s", 0).entries().size() > entries);
+        expiring.process().spaces().close(); // it would write further notes at any time
         return backup;
     }
 

@@ -84,10 +84,7 @@ public final class UnsentState {
             VersionVector confirmed,
             int partBytes,
             int wholeBytes) {
-        Map<ReplicaId, Long> complete = new HashMap<>();
-        state.version().forEach(complete::put);
-        complete.keySet().removeIf(origin -> server.get(origin) < confirmed.get(origin));
-        Set<String> objects = queue.changedSince(server.join(VersionVector.copyOf(complete)));
+        Set<String> objects = objectsWithLostChanges(server, confirmed);
         if (objects.stream().allMatch(ObjectNames::isInternal)) {
             return Optional.of(new Lost(List.of(), List.of()));
         }
@@ -113,6 +110,31 @@ public final class UnsentState {
                                         .toList()));
                     }
                 });
+    }
+
+    private Set<String> objectsWithLostChanges(VersionVector server, VersionVector confirmed) {
+        Map<ReplicaId, Long> complete = new HashMap<>();
+        state.version().forEach(complete::put);
+        complete.keySet().removeIf(origin -> server.get(origin) < confirmed.get(origin));
+        return queue.changedSince(server.join(VersionVector.copyOf(complete)));
+    }
+
+    /**
+     * Returns an upload of empty events for a server that has lost only notes of the library, which it takes from no client; otherwise no
+     * parts. With these events it has all that it has signed, and so can tell that the copy of this device is not the only one.
+     */
+    public List<byte[]> inPlaceOfLostNotes(VersionVector server, VersionVector confirmed) {
+        VersionVector had = confirmed.meet(state.version());
+        if (server.covers(had)
+                || !objectsWithLostChanges(server, confirmed).stream().allMatch(ObjectNames::isInternal)) {
+            return List.of();
+        }
+        VersionVector floor = state.received().floor(); // the objects of the events up to it are not known
+        return had.origins().stream()
+                .filter(origin -> floor.get(origin) <= server.get(origin) && server.get(origin) < had.get(origin))
+                .map(origin -> EmptyEvents.push(origin, server.get(origin) + 1, had.get(origin), state.codec()))
+                .map(push -> Uploads.message(List.of(push), state.codec()))
+                .toList();
     }
 
     /*

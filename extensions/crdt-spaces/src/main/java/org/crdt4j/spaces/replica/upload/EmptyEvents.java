@@ -3,6 +3,7 @@ package org.crdt4j.spaces.replica.upload;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.replica.message.Message;
@@ -32,6 +33,11 @@ public final class EmptyEvents {
     private static Message.Row row(String object, Codec codec) {
         var type = EnableWinsFlag.type();
         return Message.Row.ofDelta(object, type, codec.plain().encode(type.format(), type.bottom()));
+    }
+
+    /** Returns such events for a range of numbers. */
+    public static Message.AnyPush push(ReplicaId origin, long first, long last, Codec codec) {
+        return new Message.Push(origin, first, last, first - 1, row(codec));
     }
 
     /** Returns whether a row is the content of such an event. */
