@@ -4,12 +4,14 @@ package org.crdt4j.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Which calls of a replica wait while its node fetches the first data. */
 final class WaitForFirstDataTest {
@@ -38,7 +40,7 @@ final class WaitForFirstDataTest {
     }
 
     @Test
-    void readsAndChangesThatDependOnTheValue_wait() {
+    void readsAndChangesThatDependOnTheValue_wait(@TempDir Path folder) {
         replica.map("map").put("key", 1);
         List<Runnable> calls = List.of(
                 () -> replica.map("map").get("key"),
@@ -52,6 +54,7 @@ final class WaitForFirstDataTest {
                 () -> replica.names(),
                 () -> replica.names("m").count(),
                 () -> replica.plainValue("map"),
+                () -> replica.exportTo(folder.resolve("backup")),
                 () -> replica.update(tx -> tx.map("map").get("key")),
                 () -> replica.set("set").remove("element"),
                 () -> replica.set("set").delete(),

@@ -185,8 +185,8 @@ final class DenialAfterRestoreTest {
             addOnTheDevice("s", "tuesday");
         }
         int entries = database.read("s", 0).entries().size();
-        Server expiring =
-                devices.server(database, settings -> settings.timeToLive("days", Duration.ofHours(1)), limits -> limits);
+        Server expiring = devices.server(
+                database, settings -> settings.timeToLive("days", Duration.ofHours(1)), limits -> limits);
         Set<Object> days = days(expiring.space("s"));
         until(() -> database.read("s", 0).entries().size() > entries);
         ann.syncedAt(expiring, "s");
@@ -205,7 +205,8 @@ final class DenialAfterRestoreTest {
         assertEquals(days, days(restored.space("s")));
         add(restored.space("s"), "friday");
         assertEquals(days(restored.space("s")), days(bob.synced("s")));
-        assertEquals(days(restored.space("s")), days(devices.device("eve", restored).synced("s")));
+        assertEquals(
+                days(restored.space("s")), days(devices.device("eve", restored).synced("s")));
     }
 
     @Test
