@@ -13,7 +13,7 @@ import org.crdt4j.error.IncompatibleTypeException;
  * <p>The readers themselves refuse nothing of this, since an upload rule shares them, and must not discard the work of a device whose
  * version only differs from the server's. They leave a {@link Sign} in the document instead. Only a document with a sign is searched.
  */
-final class OtherVersions implements HiddenParts.Visitor {
+final class OtherVersions implements HiddenParts.Check {
 
     /** What a reader has met in a document. */
     enum Sign {
@@ -33,15 +33,19 @@ final class OtherVersions implements HiddenParts.Visitor {
 
     private final List<Conflict> conflicts;
 
-    private OtherVersions(List<Conflict> conflicts) {
+    /** Creates the check for one class and one stored layout. The documents note for this instance what it has accepted. */
+    OtherVersions(List<Conflict> conflicts) {
         this.conflicts = conflicts;
+    }
+
+    boolean hasConflicts() {
+        return !conflicts.isEmpty();
     }
 
     /** Checks the outermost record, which has just been read. */
     static void checkRecord(Policy<?> policy, Document root, Read read) {
-        List<Conflict> conflicts = conflictsOf(policy, root);
-        if (!conflicts.isEmpty() || root.hasSign(Sign.OTHER_KIND)) {
-            HiddenParts.visit(policy, root, List.of(), new OtherVersions(conflicts));
+        if (needsSearch(policy, root)) {
+            HiddenParts.visit(policy, root, List.of(), policy.layout().otherVersionsIn(root));
         }
         if (read instanceof Read.Value && root.hasSign(Sign.UNKNOWN_VALUE)) {
             policy.components().forEach(component -> checkKnown(component, root));
@@ -50,14 +54,15 @@ final class OtherVersions implements HiddenParts.Visitor {
 
     /** Checks an item of a list, which has just been read. */
     static void checkItem(Policy<?> policy, Place item) {
-        List<Conflict> conflicts = conflictsOf(policy, item.document());
-        if (!conflicts.isEmpty() || item.document().hasSign(Sign.OTHER_KIND)) {
-            HiddenParts.visit(policy, item.document(), item.names(), new OtherVersions(conflicts));
+        Document root = item.document();
+        if (needsSearch(policy, root)) {
+            HiddenParts.visit(policy, root, item.names(), policy.layout().otherVersionsIn(root));
         }
     }
 
-    private static List<Conflict> conflictsOf(Policy<?> policy, Document root) {
-        return root.hasSign(Sign.OTHER_NAME) ? policy.layout().conflictsIn(root) : List.of();
+    private static boolean needsSearch(Policy<?> policy, Document root) {
+        return root.hasSign(Sign.OTHER_KIND)
+                || (root.hasSign(Sign.OTHER_NAME) && policy.layout().otherVersionsIn(root).hasConflicts());
     }
 
     private static void checkKnown(Component component, Document root) {

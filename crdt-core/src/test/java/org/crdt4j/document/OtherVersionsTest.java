@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.crdt4j.codec.ClassHistory;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.EnumHistory;
@@ -141,6 +146,65 @@ final class OtherVersionsTest extends TwoWriters {
         bothHave(new First.Bed("leek", "dry", 1));
 
         assertRefused(() -> bob.read(Third.Bed.class), "[note]");
+    }
+
+    interface Before {
+        record Tree(int id, @Nullable String note, int height) {}
+
+        record Orchard(@MergeById("id") List<Tree> trees, @MergeByKey Map<String, Integer> prices) {}
+    }
+
+    interface After {
+        record Tree(int id, @Nullable String remark, int height) {}
+
+        record Orchard(@MergeById("id") List<Tree> trees, @MergeByKey Map<String, Integer> prices) {}
+    }
+
+    /* The second replica has met content under the other name, which has then been removed. */
+    private void repairOrchardOf(int size) {
+        bothHave(new Before.Orchard(
+                IntStream.range(0, size).mapToObj(id -> new Before.Tree(id, null, 1)).toList(),
+                IntStream.range(0, size).boxed().collect(Collectors.toMap(id -> "sort " + id, id -> id))));
+        changeTree(0, tree -> new Before.Tree(0, "old", 1));
+        assertRefused(() -> bob.read(After.Orchard.class), "[note]");
+        changeTree(0, tree -> new Before.Tree(0, null, 1));
+        assertEquals(size, bob.read(After.Orchard.class).trees().size());
+    }
+
+    private void changeTree(int id, UnaryOperator<Before.Tree> change) {
+        ann.update(it -> it.at("trees").records(Before.Tree.class, "id").update(id, change));
+        exchange();
+    }
+
+    @Test
+    void readOfARepairedDocument_searchesOnlyWhatHasChanged() {
+        repairOrchardOf(1_000);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long least = Long.MAX_VALUE;
+        for (int round = 0; round < 3; round++) {
+            changeTree(7, tree -> new Before.Tree(7, null, tree.height() + 1));
+            long before = threads.getCurrentThreadAllocatedBytes();
+            After.Orchard read = bob.read(After.Orchard.class);
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+            assertEquals(2 + round, read.trees().get(7).height());
+        }
+        assertTrue(least <= 30_000, least + " bytes");
+    }
+
+    @Test
+    void contentThatArrivesInAnAcceptedListOrMap_isRefusedByEachRead() {
+        repairOrchardOf(3);
+
+        changeTree(2, tree -> new Before.Tree(2, "new", 1));
+        assertRefused(() -> bob.read(After.Orchard.class), "[note]");
+        assertRefused(() -> bob.read(After.Orchard.class), "[note]");
+        changeTree(2, tree -> new Before.Tree(2, null, 1));
+        assertEquals(3, bob.read(After.Orchard.class).prices().size());
+
+        Replica oslo = Replica.builder("oslo").open();
+        oslo.document("shared").update(it -> it.at("prices", "pear").increment(1));
+        oslo.deltasSince(madrid.version()).forEach(madrid::receive);
+        assertRefused(() -> bob.read(After.Orchard.class), "Orchard.prices", "COUNTER");
     }
 
     @Test
