@@ -95,14 +95,20 @@ final class CompressionTest {
                 byte[] compressed = COMPRESSED.encode(type.type(), state);
                 assertEquals(state, PLAIN.decode(type.type(), compressed), "seed " + SEED);
                 assertEquals(state, COMPRESSED.decode(type.type(), plain), "seed " + SEED);
-                if (Compression.isCompressed(compressed)) {
+                if (Compression.isCompressed(messageIn(compressed))) {
                     assertTrue(compressed.length < plain.length);
-                    assertArrayEquals(plain, Compression.expand(compressed, Limits.defaults()));
+                    assertArrayEquals(messageIn(plain), Compression.expand(messageIn(compressed), Limits.defaults()));
                 } else {
                     assertArrayEquals(plain, compressed);
                 }
             }
         }
+    }
+
+    /* The description of registered classes is around the message, and is not compressed. */
+    private static byte[] messageIn(byte[] encoded) {
+        Row row = Row.parse(encoded, new RowClasses(PLAIN));
+        return Arrays.copyOfRange(row.source(), row.from(), row.to());
     }
 
     @ParameterizedTest
