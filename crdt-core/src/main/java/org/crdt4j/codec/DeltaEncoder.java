@@ -2,6 +2,7 @@
 package org.crdt4j.codec;
 
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
@@ -13,7 +14,8 @@ import org.crdt4j.error.LimitExceededException;
  * instead of 23. A {@link DeltaDecoder} at the other end must receive all messages.
  *
  * <p>Use a new encoder for each new connection. Where messages may be lost, repeated or reordered, or are stored individually, use {@link
- * Codec#encode(CrdtType, Delta)}. Not thread-safe.
+ * Codec#encode(CrdtType, Delta)}. Only that method describes the registered classes, so that a reader detects an undeclared change of one.
+ * Not thread-safe.
  *
  * @param <D> the kind of delta
  */
@@ -29,10 +31,12 @@ public final class DeltaEncoder<D extends Delta<D>> {
     private final Limits limits;
     private final ValueClasses classes;
     private final boolean compressing;
+    private final UsedIds checks = new UsedIds();
     private MessageWriter out;
     private int next = Codec.FORMAT_VERSION;
 
-    DeltaEncoder(CrdtType<?, D, ?> type, Limits limits, ValueClasses classes, boolean compressing) {
+    DeltaEncoder(CrdtType<?, D, ?> type, Limits limits, ValueClasses classes, boolean compressing, Consumer<Object> check) {
+        checks.check = check;
         this.name = type.name();
         this.format = type.format();
         this.limits = limits;
@@ -50,7 +54,8 @@ public final class DeltaEncoder<D extends Delta<D>> {
      * Encodes the next delta, or a state. If this throws, the encoder remains usable.
      *
      * @return a message, which has to be sent
-     * @throws IllegalArgumentException if the class of an application value is not registered
+     * @throws IllegalArgumentException if the class of an application value is not registered, or a value would be read as another one,
+     *     such as a sorted collection with a comparator
      * @throws LimitExceededException if the message would exceed the limits
      */
     public byte[] encode(D delta) {
@@ -72,6 +77,7 @@ public final class DeltaEncoder<D extends Delta<D>> {
         next = Codec.FORMAT_VERSION; // after a failure, the writer knows replicas that the reader does not
         if (first == Codec.FORMAT_VERSION) {
             out = new MessageWriter(limits, classes);
+            out.collectIdsIn(checks);
             out.writeText(name);
         } else {
             out.proceed(first);

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -60,6 +62,30 @@ class DeltaStreamTest {
             var delta = count % 3 == 0 ? list.state() : added;
             assertEquals(delta, reader.decode(writer.encode(delta)));
         }
+    }
+
+    record Quoted(String text) {
+        Quoted {
+            text = "> " + text;
+        }
+    }
+
+    @Test
+    void valueThatWouldBeReadAsAnotherOne_isRefused_andTheStreamGoesOn() {
+        Codec registered = Codec.builder().register(Quoted.class, 100).build();
+        var writer = registered.encoder(Sequence.type());
+        var reader = registered.decoder(Sequence.type());
+        Sequence<Object> list = new Sequence<>(context(1));
+        reader.decode(writer.encode(list.add("first")));
+
+        var quoted = list.add(new Quoted("a"));
+        assertThrows(IllegalArgumentException.class, () -> writer.encode(quoted));
+        var sorted = list.add(new TreeSet<String>(Comparator.reverseOrder()));
+        assertThrows(IllegalArgumentException.class, () -> writer.encode(sorted));
+        assertThrows(IllegalArgumentException.class, () -> registered.encode(Sequence.type(), sorted));
+
+        var last = list.add("last");
+        assertEquals(last, reader.decode(writer.encode(last)));
     }
 
     @Test
