@@ -9,6 +9,11 @@ final class OneAdd<K> extends OneDotMap<K, DotSet> {
     }
 
     @Override
+    public boolean hasStoresOf(Class<?> kind) {
+        return kind == DotSet.class; // without creating the store
+    }
+
+    @Override
     DotSet store() {
         return DotSet.of(origin(), counter());
     }

@@ -29,6 +29,11 @@ sealed class OneWrite<K, V> extends OneDotMap<K, DotFun<Stamped<V>>> permits Ove
     }
 
     @Override
+    public final boolean hasStoresOf(Class<?> kind) {
+        return kind == DotFun.class; // without creating the store
+    }
+
+    @Override
     final DotFun<Stamped<V>> store() {
         return DotFun.of(new Dot(origin(), counter()), new Stamped<>(new HybridTimestamp(time), value));
     }
