@@ -35,7 +35,8 @@ public final class DeltaEncoder<D extends Delta<D>> {
     private MessageWriter out;
     private int next = Codec.FORMAT_VERSION;
 
-    DeltaEncoder(CrdtType<?, D, ?> type, Limits limits, ValueClasses classes, boolean compressing, Consumer<Object> check) {
+    DeltaEncoder(
+            CrdtType<?, D, ?> type, Limits limits, ValueClasses classes, boolean compressing, Consumer<Object> check) {
         checks.check = check;
         this.name = type.name();
         this.format = type.format();

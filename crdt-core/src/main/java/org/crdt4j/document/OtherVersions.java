@@ -62,7 +62,8 @@ final class OtherVersions implements HiddenParts.Check {
 
     private static boolean needsSearch(Policy<?> policy, Document root) {
         return root.hasSign(Sign.OTHER_KIND)
-                || (root.hasSign(Sign.OTHER_NAME) && policy.layout().otherVersionsIn(root).hasConflicts());
+                || (root.hasSign(Sign.OTHER_NAME)
+                        && policy.layout().otherVersionsIn(root).hasConflicts());
     }
 
     private static void checkKnown(Component component, Document root) {

@@ -151,19 +151,25 @@ final class OtherVersionsTest extends TwoWriters {
     interface Before {
         record Tree(int id, @Nullable String note, int height) {}
 
-        record Orchard(@MergeById("id") List<Tree> trees, @MergeByKey Map<String, Integer> prices) {}
+        record Orchard(
+                @MergeById("id") List<Tree> trees,
+                @MergeByKey Map<String, Integer> prices) {}
     }
 
     interface After {
         record Tree(int id, @Nullable String remark, int height) {}
 
-        record Orchard(@MergeById("id") List<Tree> trees, @MergeByKey Map<String, Integer> prices) {}
+        record Orchard(
+                @MergeById("id") List<Tree> trees,
+                @MergeByKey Map<String, Integer> prices) {}
     }
 
     /* The second replica has met content under the other name, which has then been removed. */
     private void repairOrchardOf(int size) {
         bothHave(new Before.Orchard(
-                IntStream.range(0, size).mapToObj(id -> new Before.Tree(id, null, 1)).toList(),
+                IntStream.range(0, size)
+                        .mapToObj(id -> new Before.Tree(id, null, 1))
+                        .toList(),
                 IntStream.range(0, size).boxed().collect(Collectors.toMap(id -> "sort " + id, id -> id))));
         changeTree(0, tree -> new Before.Tree(0, "old", 1));
         assertRefused(() -> bob.read(After.Orchard.class), "[note]");
