@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.document.Checklists.Plan;
@@ -27,6 +26,7 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.sequence.History;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Lists of records that merge by id. */
@@ -427,31 +427,26 @@ class ListsByIdTest extends TwoWriters {
         assertAgreeOn(empty);
     }
 
-    record Watched(int id, String title) {
-        static final Set<Integer> ASKED = ConcurrentHashMap.newKeySet();
-
-        @Override
-        public int id() {
-            ASKED.add(id);
-            return id;
-        }
-    }
-
+    /* A write refuses each item without an id that it looks into. */
     @Test
     void writeOfOneChangedItem_doesNotLookIntoTheOthers() {
-        record Many(@MergeById("id") List<Watched> items) {}
-        List<Watched> items = new ArrayList<>();
+        record Item(@Nullable Integer id, String title) {}
+        record Many(@MergeById("id") List<Item> items) {}
+        List<Item> stored = new ArrayList<>();
+        List<Item> given = new ArrayList<>();
         for (int id = 0; id < 200; id++) {
-            items.add(new Watched(id, "open"));
+            stored.add(new Item(id, "open"));
+            given.add(new Item(id == 100 ? id : null, "open"));
         }
-        Many before = new Many(List.copyOf(items));
-        ann.write(before);
-        items.set(100, new Watched(100, "done"));
+        ann.write(new Many(stored));
+        Many before = new Many(List.copyOf(given));
+        given.set(100, new Item(100, "done"));
 
-        Watched.ASKED.clear();
-        ann.write(before, new Many(items));
+        ann.write(before, new Many(given));
 
-        assertEquals(Set.of(100), Watched.ASKED);
-        assertEquals(new Many(items), ann.read(Many.class));
+        stored.set(100, new Item(100, "done"));
+        assertEquals(new Many(stored), ann.read(Many.class));
+        given.set(7, new Item(null, "done"));
+        assertThrows(IllegalArgumentException.class, () -> ann.write(before, new Many(given)));
     }
 }
