@@ -2,7 +2,6 @@
 package org.crdt4j.document;
 
 import java.util.List;
-import java.util.Optional;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.document.Layout.Conflict;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -19,7 +18,7 @@ final class OtherVersions implements HiddenParts.Check {
     enum Sign {
         /** Content under a name that no component has. */
         OTHER_NAME(1),
-        /** Content of another kind in the place of an absent value. */
+        /** Content of another kind in the place of an absent value, or a case with other components. */
         OTHER_KIND(2),
         /** A register of the outermost record with a constant or a class that this version does not have. */
         UNKNOWN_VALUE(4);
@@ -98,7 +97,21 @@ final class OtherVersions implements HiddenParts.Check {
             }
         }
         for (Component component : policy.components()) {
-            refuse(component.advice(), component.field(), component.hiddenFieldIn(document), document);
+            component
+                    .hiddenFieldIn(document)
+                    .ifPresent(field -> refuse(component.advice(), component.field(), field, "it as " + field.kind(), document));
+            checkCase(component, document);
+        }
+    }
+
+    private static void checkCase(Component component, Document document) {
+        for (String name : component.storedNames()) {
+            String renamed = UnreadFields.renameInCase(component, document, new FieldName(name, Kind.REGISTER));
+            if (renamed != null) {
+                throw new IncompatibleTypeException(component + " in " + document.description() + " holds the components "
+                        + PrintableText.escape(renamed) + ", so it would hide that content. Restore the name, or register that class with a"
+                        + " ClassHistory: start(...) with the released components, and then renamed(...), or removed(...) and added(...)");
+            }
         }
     }
 
@@ -127,7 +140,10 @@ final class OtherVersions implements HiddenParts.Check {
     @Override
     public void inMap(MapForm map, Document document, List<String> path) {
         for (FieldName field : document.keys()) {
-            refuse(map.advice(), map.values(), Optional.of(field).filter(it -> map.hides(document, it)), document);
+            if (map.hides(document, field)) {
+                String argument = field.kind() == Kind.COUNTER ? "MapKind.COUNTERS" : "valuesAs = Kind." + field.kind();
+                refuse(map.advice(), map.values(), field, "it with @MergeByKey(" + argument + ")", document);
+            }
         }
     }
 
@@ -141,15 +157,10 @@ final class OtherVersions implements HiddenParts.Check {
         }
     }
 
-    private static void refuse(Advice advice, FieldForm form, Optional<FieldName> hidden, Document document) {
-        if (hidden.isPresent()) {
-            Kind stored = hidden.get().kind();
-            throw new IncompatibleTypeException(
-                    advice.subject() + " merges as a " + form.kind() + ", but is stored as a "
-                            + stored + " in " + document.description()
-                            + ", so it would hide that content. Declare it as " + stored
-                            + ", and add a component with another name if it has to merge differently. If the content is not needed,"
-                            + " remove it by its path with removeOnly(Kind." + stored + ")");
-        }
+    private static void refuse(Advice advice, FieldForm form, FieldName hidden, String declaration, Document document) {
+        throw new IncompatibleTypeException(advice.subject() + " merges as a " + form.kind() + ", but is stored as a "
+                + hidden.kind() + " in " + document.description() + ", so it would hide that content. Declare " + declaration
+                + ", and add a component with another name if it has to merge differently. If the content is not needed,"
+                + " remove it by its path with removeOnly(Kind." + hidden.kind() + ")");
     }
 }

@@ -134,6 +134,18 @@ final class NamedForms {
             return stored;
         }
 
+        @Override
+        public @Nullable String renameIn(Object stored, Registrations classes) {
+            if (!(stored instanceof Map<?, ?> map) || map.size() != 1) {
+                return null;
+            }
+            Map.Entry<?, ?> only = map.entrySet().iterator().next();
+            List<Case> cases = named(only.getKey());
+            return cases.size() == 1 && only.getValue() != null
+                    ? cases.get(0).content.renameIn(only.getValue(), classes)
+                    : null;
+        }
+
         private Object shown(Object name, Object content, Registrations classes) {
             List<Case> cases = named(name);
             Object value = cases.size() == 1 ? cases.get(0).content.shown(content, classes) : null;
@@ -169,6 +181,7 @@ final class NamedForms {
             if (!type.isInstance(value) || classes.isRegistered(type)) {
                 return value;
             }
+            Constructors.checkSteady(value);
             List<RecordPart> parts = RecordType.of(type).parts();
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             for (int index = 0; index < parts.size(); index++) {
@@ -224,6 +237,32 @@ final class NamedForms {
             } catch (IllegalArgumentException otherClasses) {
                 throw new Unknown(type);
             }
+        }
+
+        /* The map has all components of its writer, also those that were null. A registered class has declared its changes. */
+        @Override
+        public @Nullable String renameIn(Object stored, Registrations classes) {
+            if (!(stored instanceof Map<?, ?> fields) || classes.isRegistered(type)) {
+                return null;
+            }
+            List<String> names = RecordType.of(type).names();
+            for (int index = 0; index < names.size(); index++) {
+                Object field = fields.get(names.get(index));
+                String inner = field == null ? null : component(index).renameIn(field, classes);
+                if (inner != null) {
+                    return inner;
+                }
+            }
+            if (fields.keySet().containsAll(names)) {
+                return null;
+            }
+            List<String> gone = fields.keySet().stream()
+                    .filter(name -> !names.contains(name) && fields.get(name) != null)
+                    .map(String::valueOf)
+                    .sorted()
+                    .toList();
+            List<String> come = names.stream().filter(name -> !fields.containsKey(name)).toList();
+            return gone.isEmpty() ? null : gone + " of " + type.getName() + ", which has " + come + " instead";
         }
     }
 

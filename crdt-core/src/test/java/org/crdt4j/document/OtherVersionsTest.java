@@ -148,6 +148,70 @@ final class OtherVersionsTest extends TwoWriters {
         assertRefused(() -> bob.read(Third.Bed.class), "[note]");
     }
 
+    interface Sold {
+        sealed interface Way {}
+
+        record Stall(String town) {}
+
+        record Market(Stall stall, int day) implements Way {}
+
+        record Post(String street, @Nullable String note) implements Way {}
+
+        record Sale(Optional<Way> way, int kilos) {}
+    }
+
+    interface Resold {
+        sealed interface Way {}
+
+        record Stall(String city) {}
+
+        record Market(Stall stall, int day) implements Way {}
+
+        record Post(String street, @Nullable String remark) implements Way {}
+
+        record Sale(Optional<Way> way, int kilos) {}
+    }
+
+    @Test
+    void renamedComponentOfACase_isRefusedIfItHasContent_unlessItIsDeclared() {
+        bothHave(new Sold.Sale(Optional.of(new Sold.Post("Quay", null)), 1));
+        assertEquals(Optional.of(new Resold.Post("Quay", null)), bob.read(Resold.Sale.class).way());
+
+        bothHave(new Sold.Sale(Optional.of(new Sold.Market(new Sold.Stall("Cork"), 2)), 1));
+        assertRefused(() -> bob.read(Resold.Sale.class), "Sale.way", "[town]", "[city]");
+
+        bothHave(new Sold.Sale(Optional.of(new Sold.Post("Quay", "ring")), 1));
+        assertRefused(() -> bob.updateIfPresent(Resold.Sale.class, it -> it), "[note]", "[remark]", "ClassHistory");
+        assertTrue(bob.read((Document it) -> it.readUnlessAbsent(Resold.Sale.class)).isPresent());
+        assertEquals(1, bob.read(Sold.Sale.class).kilos());
+
+        ClassHistory history = ClassHistory.start("street", "note").renamed("note", "remark");
+        Replica oslo = Replica.builder("oslo")
+                .codec(Codec.builder().register(Resold.Post.class, 100, history).build())
+                .open();
+        dublin.deltasSince(oslo.version()).forEach(oslo::receive);
+        assertEquals(
+                Optional.of(new Resold.Post("Quay", "ring")),
+                oslo.document("shared").read(Resold.Sale.class).way());
+    }
+
+    sealed interface Label {}
+
+    record Printed(String text) implements Label {
+        Printed {
+            text = text.replace("&", "&amp;");
+        }
+    }
+
+    @Test
+    void caseWhoseConstructorChangesItsResult_isRefused() {
+        record Crate(Label label, int kilos) {}
+        String message = assertThrows(IllegalArgumentException.class, () -> ann.write(new Crate(new Printed("a&b"), 1)))
+                .getMessage();
+        assertTrue(message.contains("static factory method"), message);
+        assertEquals(Optional.empty(), ann.find(Crate.class));
+    }
+
     interface Before {
         record Tree(int id, @Nullable String note, int height) {}
 
@@ -210,7 +274,7 @@ final class OtherVersionsTest extends TwoWriters {
         Replica oslo = Replica.builder("oslo").open();
         oslo.document("shared").update(it -> it.at("prices", "pear").increment(1));
         oslo.deltasSince(madrid.version()).forEach(madrid::receive);
-        assertRefused(() -> bob.read(After.Orchard.class), "Orchard.prices", "COUNTER");
+        assertRefused(() -> bob.read(After.Orchard.class), "Orchard.prices", "@MergeByKey(MapKind.COUNTERS)");
     }
 
     @Test
@@ -255,7 +319,7 @@ final class OtherVersionsTest extends TwoWriters {
         });
 
         assertRefused(() -> ann.read(Whole.class), "Whole.size", "Declare it as DOCUMENT");
-        assertRefused(() -> ann.read(WholeParts.class), "WholeParts.parts", "Declare it as DOCUMENT");
+        assertRefused(() -> ann.read(WholeParts.class), "WholeParts.parts", "@MergeByKey(valuesAs = Kind.DOCUMENT)");
         assertEquals(new Merged(new Size(2, 0), Map.of("north", new Size(1, 0))), ann.read(Merged.class));
     }
 
