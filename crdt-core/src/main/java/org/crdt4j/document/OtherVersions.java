@@ -99,7 +99,8 @@ final class OtherVersions implements HiddenParts.Check {
         for (Component component : policy.components()) {
             component
                     .hiddenFieldIn(document)
-                    .ifPresent(field -> refuse(component.advice(), component.field(), field, "it as " + field.kind(), document));
+                    .ifPresent(field ->
+                            refuse(component.advice(), component.field(), field, "it as " + field.kind(), document));
             checkCase(component, document);
         }
     }
@@ -108,9 +109,11 @@ final class OtherVersions implements HiddenParts.Check {
         for (String name : component.storedNames()) {
             String renamed = UnreadFields.renameInCase(component, document, new FieldName(name, Kind.REGISTER));
             if (renamed != null) {
-                throw new IncompatibleTypeException(component + " in " + document.description() + " holds the components "
-                        + PrintableText.escape(renamed) + ", so it would hide that content. Restore the name, or register that class with a"
-                        + " ClassHistory: start(...) with the released components, and then renamed(...), or removed(...) and added(...)");
+                throw new IncompatibleTypeException(
+                        component + " in " + document.description() + " holds the components "
+                                + PrintableText.escape(renamed)
+                                + ", so it would hide that content. Restore the name, or register that class with a"
+                                + " ClassHistory: start(...) with the released components, and then renamed(...), or removed(...) and added(...)");
             }
         }
     }
@@ -159,7 +162,8 @@ final class OtherVersions implements HiddenParts.Check {
 
     private static void refuse(Advice advice, FieldForm form, FieldName hidden, String declaration, Document document) {
         throw new IncompatibleTypeException(advice.subject() + " merges as a " + form.kind() + ", but is stored as a "
-                + hidden.kind() + " in " + document.description() + ", so it would hide that content. Declare " + declaration
+                + hidden.kind() + " in " + document.description() + ", so it would hide that content. Declare "
+                + declaration
                 + ", and add a component with another name if it has to merge differently. If the content is not needed,"
                 + " remove it by its path with removeOnly(Kind." + hidden.kind() + ")");
     }

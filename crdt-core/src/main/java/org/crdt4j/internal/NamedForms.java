@@ -261,7 +261,8 @@ final class NamedForms {
                     .map(String::valueOf)
                     .sorted()
                     .toList();
-            List<String> come = names.stream().filter(name -> !fields.containsKey(name)).toList();
+            List<String> come =
+                    names.stream().filter(name -> !fields.containsKey(name)).toList();
             return gone.isEmpty() ? null : gone + " of " + type.getName() + ", which has " + come + " instead";
         }
     }

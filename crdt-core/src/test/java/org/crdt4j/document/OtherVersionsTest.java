@@ -175,14 +175,17 @@ final class OtherVersionsTest extends TwoWriters {
     @Test
     void renamedComponentOfACase_isRefusedIfItHasContent_unlessItIsDeclared() {
         bothHave(new Sold.Sale(Optional.of(new Sold.Post("Quay", null)), 1));
-        assertEquals(Optional.of(new Resold.Post("Quay", null)), bob.read(Resold.Sale.class).way());
+        assertEquals(
+                Optional.of(new Resold.Post("Quay", null)),
+                bob.read(Resold.Sale.class).way());
 
         bothHave(new Sold.Sale(Optional.of(new Sold.Market(new Sold.Stall("Cork"), 2)), 1));
         assertRefused(() -> bob.read(Resold.Sale.class), "Sale.way", "[town]", "[city]");
 
         bothHave(new Sold.Sale(Optional.of(new Sold.Post("Quay", "ring")), 1));
         assertRefused(() -> bob.updateIfPresent(Resold.Sale.class, it -> it), "[note]", "[remark]", "ClassHistory");
-        assertTrue(bob.read((Document it) -> it.readUnlessAbsent(Resold.Sale.class)).isPresent());
+        assertTrue(bob.read((Document it) -> it.readUnlessAbsent(Resold.Sale.class))
+                .isPresent());
         assertEquals(1, bob.read(Sold.Sale.class).kilos());
 
         ClassHistory history = ClassHistory.start("street", "note").renamed("note", "remark");
