@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadFactory;
 import org.crdt4j.net.threads.Threads;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
+import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.versions.Version;
 import org.crdt4j.versions.VersionsLaw;
@@ -20,8 +21,14 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class VersionsLawGossipTest extends LiveNodes implements VersionsLaw.Way {
 
-    private final Replica older = Replica.builder("older").codec(OLDER.codec()).open();
-    private final Replica newer = Replica.builder("newer").codec(NEWER.codec()).open();
+    private final Replica older = Replica.builder("older")
+            .storage(new InMemoryStorage())
+            .codec(OLDER.codec())
+            .open();
+    private final Replica newer = Replica.builder("newer")
+            .storage(new InMemoryStorage())
+            .codec(NEWER.codec())
+            .open();
 
     @Override
     Transport newTransport() {

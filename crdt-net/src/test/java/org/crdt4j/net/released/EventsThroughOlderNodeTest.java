@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.released.ReleasedVersion;
+import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.systems.FourSystems;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +61,10 @@ final class EventsThroughOlderNodeTest {
     }
 
     private Replica open(String name) {
-        return Replica.builder(name).time((InstantSource) now::get).open();
+        return Replica.builder(name)
+                .storage(new InMemoryStorage())
+                .time((InstantSource) now::get)
+                .open();
     }
 
     /** The older node restarts from its directory for each visitor. */
