@@ -59,8 +59,9 @@ final class RandomCallsTest {
     @Test
     void listedCase_mustApply_andCoversOnlyItsOutcome() {
         var step = Map.of(AnyCalls.SETTING, "strings", AnyCalls.CALL, "size[]", AnyCalls.RESULT, "1");
-        Difference two = new Difference("handle set", 0, List.of(step), AnyCalls.RESULT, "2");
-        Difference three = new Difference("handle set", 1, List.of(step), AnyCalls.RESULT, "3");
+        Difference two = new Difference("handle set", 0, List.of(step), AnyCalls.RESULT, Map.of(AnyCalls.RESULT, "2"));
+        Difference three =
+                new Difference("handle set", 1, List.of(step), AnyCalls.RESULT, Map.of(AnyCalls.RESULT, "3"));
         Map<String, Predicate<Difference>> listed =
                 Map.of("two", each -> each.is().equals("2"));
 

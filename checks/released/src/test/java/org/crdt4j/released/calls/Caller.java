@@ -6,7 +6,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.crdt4j.crdt.Crdt;
@@ -14,6 +16,8 @@ import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.Place;
 import org.crdt4j.events.Action;
+import org.crdt4j.events.Cases;
+import org.crdt4j.events.Stock;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.replica.Handle;
 
@@ -33,6 +37,9 @@ final class Caller {
     /* The library refers weakly to the values of forms. While they are kept here, no result depends on the garbage collector. */
     private final List<Object> kept = new ArrayList<>();
 
+    /* On the last release, withRefunds and withShipments return another object. The application goes on with that one. */
+    private final Map<Object, Object> configured = new IdentityHashMap<>();
+
     Caller(int side, Dice dice, Methods methods, List<String> calls, List<String> callbacks) {
         this.dice = dice;
         this.methods = methods;
@@ -43,7 +50,7 @@ final class Caller {
 
     /** Calls one of the methods that pass a test. If that returns a part of the object, a method of that part is called too. */
     Object callAny(Object target, Predicate<Method> test) {
-        return callAny(target, test, false);
+        return callAny(configured.getOrDefault(target, target), test, false);
     }
 
     private Object callAny(Object target, Predicate<Method> test, boolean isForUpdate) {
@@ -74,14 +81,20 @@ final class Caller {
             Object result = Methods.invoke(method, target, values);
             kept.add(Arrays.asList(values, result));
             arguments.keep(result);
-            boolean isPart = result instanceof Place
-                    || result instanceof OpCrdt
-                    || method.getName().startsWith("with");
+            boolean isConfigured = method.getName().startsWith("with");
+            if (isConfigured && (target instanceof Cases || target instanceof Stock)) {
+                configured.replaceAll((_, used) -> used == target ? result : used);
+                configured.put(target, result);
+            }
+            boolean isPart = result instanceof Place || result instanceof OpCrdt || isConfigured;
             if (target instanceof OpReplica && method.getName().equals("snapshot")) {
                 return SavedPair.messageIn((byte[]) result);
             }
             if (method.getName().equals("expire")) {
                 return null; // only the last release returns the keys
+            }
+            if (method.getName().equals("hiddenParts")) {
+                return ((Map<?, ?>) result).keySet(); // the wording of its reasons is not promised
             }
             return isPart ? callInside(result) : result;
         } finally {

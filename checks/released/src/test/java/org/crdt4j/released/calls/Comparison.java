@@ -97,8 +97,19 @@ public final class Comparison {
 
     private static List<Difference> inHistory(
             String subject, int seed, List<Map<String, String>> older, List<Map<String, String>> newer) {
+        List<Difference> found = fromStep(0, subject, seed, older, newer);
+        if (!found.isEmpty() && StoredLayouts.haveOtherNumbers(found.getLast())) {
+            int step = found.getLast().steps().size() - 1;
+            found.addAll(fromStep(
+                    step, subject, seed, StoredLayouts.withoutNumbers(older), StoredLayouts.withoutNumbers(newer)));
+        }
+        return found;
+    }
+
+    private static List<Difference> fromStep(
+            int first, String subject, int seed, List<Map<String, String>> older, List<Map<String, String>> newer) {
         List<Difference> found = new ArrayList<>();
-        for (int step = 0; step < older.size(); step++) {
+        for (int step = first; step < older.size(); step++) {
             Map<String, String> was = older.get(step);
             Map<String, String> is = newer.get(step);
             if (!was.equals(is)) {
@@ -106,7 +117,7 @@ public final class Comparison {
                         .filter(key -> !was.get(key).equals(is.get(key)))
                         .findFirst()
                         .orElse(AnyCalls.GETTERS);
-                found.add(new Difference(subject, seed, older.subList(0, step + 1), aspect, is.get(aspect)));
+                found.add(new Difference(subject, seed, older.subList(0, step + 1), aspect, is));
                 if (OUTCOMES.contains(aspect)) {
                     break;
                 }

@@ -9,7 +9,12 @@ import java.util.function.Predicate;
 
 /** The cases that {@code differences.txt} can name for the random calls. Each states a situation and its new outcome. */
 public final class Corrections {
-    private static final Map<String, Predicate<Difference>> CASES = Map.ofEntries();
+    private static final Map<String, Predicate<Difference>> CASES = Map.ofEntries(
+            Map.entry("the layout of a record", StoredLayouts::haveOtherNumbers),
+            Map.entry("a change by path with another kind", OtherKinds::changeByPathIsRefused),
+            Map.entry("a component that is stored as another kind", OtherKinds::readIsRefused),
+            Map.entry("a write with the time of a seen one", TimeCorrections::writeReplacesOneOfItsTime),
+            Map.entry("the microseconds of an operation", TimeCorrections::operationHasMicroseconds));
 
     private Corrections() {}
 

@@ -28,7 +28,7 @@ final class Walk {
 
     private final boolean isRecord;
     private final boolean isForm;
-    private final boolean isText;
+    private final boolean fillsInSteps;
     private final boolean isActions;
     private final IdentityHashMap<Method, Boolean> suitable = new IdentityHashMap<>();
     private final Pair pair;
@@ -41,7 +41,8 @@ final class Walk {
     Walk(String subject, Pair pair, Dice dice, Methods methods, List<String> callbacks) {
         isRecord = subject.endsWith(" record");
         isForm = subject.endsWith(" form");
-        isText = isForm || subject.matches(".* (text|richText|Text|RichText)");
+        fillsInSteps =
+                isForm || subject.matches(".* (text|richText|Text|RichText|record|[dD]ocument|OpLastWriterWinsMap)");
         isActions = subject.endsWith(" actions");
         this.pair = pair;
         this.dice = dice;
@@ -86,11 +87,11 @@ final class Walk {
         }
     }
 
-    /* Each call of a text is a step, so that a listed correction of edit covers that call and no others. */
+    /* For some subjects each call is a step, so that a listed correction covers that call and no others. */
     private void fill(int side) {
         for (int left = side == 0 ? dice.initialCalls() : 0; left > 0; left--) {
             String result = Shown.resultOf(() -> callOnce(side));
-            if (isText) {
+            if (fillsInSteps) {
                 steps.add(stepWith(result, each -> valueOf(pair.object(each))));
             } else {
                 callbacks.add(result);
