@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which calls of a replica wait while its node fetches the first data. */
 final class WaitForFirstDataTest {
@@ -83,6 +89,29 @@ final class WaitForFirstDataTest {
 
         assertEquals(0, waits);
         assertEquals(0, replica.stats().listenerFailures());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gets the data", "writes", "imports"})
+    void exportWithoutTheData_keepsTheLastBackup_untilTheReplicaHasSomethingToSave(String way, @TempDir Path folder)
+            throws IOException {
+        Path file = folder.resolve("backup");
+        try (Replica peer = Replica.builder("peer").open()) {
+            peer.set("orders").add("milk");
+            peer.exportTo(file);
+        }
+        byte[] backup = Files.readAllBytes(file);
+
+        assertThrows(IllegalStateException.class, () -> replica.exportTo(file));
+
+        assertArrayEquals(backup, Files.readAllBytes(file));
+        switch (way) {
+            case "writes" -> replica.set("orders").add("tea");
+            case "imports" -> replica.importFrom(file);
+            default -> hasData = true;
+        }
+        replica.exportTo(folder.resolve("next"));
+        assertTrue(Files.exists(folder.resolve("next")));
     }
 
     @Test
