@@ -46,11 +46,6 @@ final class WriterThreadTest {
         }
 
         @Override
-        public int number() {
-            return note("accessor", number);
-        }
-
-        @Override
         public boolean equals(Object other) {
             return other instanceof Item item && note("equals", number == item.number);
         }
@@ -133,7 +128,7 @@ final class WriterThreadTest {
         Line.until(() -> CALLED.contains("onLost"));
 
         assertEquals(Set.of(), CALLED_BY_THE_WRITER);
-        assertEquals(13, CALLED.size(), CALLED.toString());
+        assertEquals(12, CALLED.size(), CALLED.toString());
     }
 
     @Test

@@ -122,7 +122,8 @@ final class DenialAfterRestoreTest {
 
         until(() -> {
             restored.tick(Duration.ofMillis(100));
-            return days(restored.space("s")).contains("tuesday") && ann.status("s").state() == SyncStatus.State.STORED;
+            return days(restored.space("s")).contains("tuesday")
+                    && ann.status("s").state() == SyncStatus.State.STORED;
         });
         assertEquals(List.of(), ann.space("s").sync().setAside());
         assertEquals(List.of(), ann.losses());
