@@ -232,7 +232,8 @@ final class ShortagesTest {
         failForAWhile("crdt4j-jdbc-listen", new OutOfMemoryError("injected"), () -> store.listen(withoutHeap));
 
         Await.until("the store listens", () -> !store.missesSignals());
-        assertTrue(statements.stream().anyMatch(sql -> sql.startsWith("listen ")), statements::toString);
+        // The statement that listens is a prepared one, which is recorded as the name of its call.
+        assertTrue(statements.contains("execute"), statements::toString);
         assertTrue(statements.stream().noneMatch(sql -> sql.startsWith("unlisten ")), statements::toString);
     }
 

@@ -114,6 +114,10 @@ final class AccessChangedEverywhereTest {
         gate.complete(null);
 
         Page page = done(ann);
+        page.until(() -> page.closeCode == YSession.RECONNECT);
+        assertEquals(List.of(), page.events);
+        page.leave();
+        page.connect(servers.editors(1));
         page.until(() -> page.events.stream().anyMatch(event -> event.contains("no access")));
         awaitSessions("notes", 0);
     }

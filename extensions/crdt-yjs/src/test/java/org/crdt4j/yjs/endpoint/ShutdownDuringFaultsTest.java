@@ -3,7 +3,6 @@ package org.crdt4j.yjs.endpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -54,7 +53,7 @@ final class ShutdownDuringFaultsTest {
     }
 
     @Test
-    void listenerThatMakesTheFirstEditOfADocumentDuringClose_getsAnException() {
+    void listenerThatMakesTheFirstEditOfADocumentDuringClose_storesItWithTheFirstContent() {
         try (Processes processes = new Processes(new MemoryStore())) {
             Running process = processes.start();
             CompletableFuture<Void> called = new CompletableFuture<>();
@@ -79,18 +78,21 @@ final class ShutdownDuringFaultsTest {
             }
             process.spaces().close();
 
-            assertInstanceOf(IllegalStateException.class, Processes.done(edit.handle((none, failure) -> failure)));
-            assertEquals(List.of(), processes.store.list("doc/", "", 1));
+            Processes.done(edit);
+            try (YEditors later = builder(processes.start()).build()) {
+                assertEquals(
+                        "orderheading",
+                        later.document("invoice")
+                                .read(page -> page.text("notes").value()));
+            }
         }
     }
 
+    /* Another thread asks, since a listener gets the store during the closing too. */
     private static boolean isClosing(Running process) {
-        try {
-            process.spaces().store();
-            return false;
-        } catch (IllegalStateException closing) {
-            return true;
-        }
+        return CompletableFuture.runAsync(() -> process.spaces().store(), Thread::startVirtualThread)
+                .handle((_, failure) -> failure != null && failure.getCause() instanceof IllegalStateException)
+                .join();
     }
 
     private static YEditors.Builder builder(Running process) {
