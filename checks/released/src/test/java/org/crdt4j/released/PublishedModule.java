@@ -17,21 +17,19 @@ import java.util.stream.Stream;
 record PublishedModule(String name, Path sources) {
     private static final Path PROJECT = Path.of("..", "..");
 
-    /** Reads them from the POMs, so that a new module cannot be left out. */
+    /** Reads them from the POMs, so that a new module cannot be left out. A release builds no module that a profile adds. */
     static List<PublishedModule> all() throws IOException {
         String project = Files.readString(PROJECT.resolve("pom.xml"));
-        List<String> unpublished = find("<excludeArtifact>(.+?)<", project);
+        String withoutProfiles = project.substring(0, project.indexOf("<profiles>"));
         List<PublishedModule> modules = new ArrayList<>();
-        for (String directory : find("<module>(.+?)<", project)) {
+        for (String directory : find("<module>(.+?)<", withoutProfiles)) {
             Path home = PROJECT.resolve(directory);
             Path sources = home.resolve(
                     Files.isDirectory(home.resolve("src/main/kotlin")) ? "src/main/kotlin" : "src/main/java");
             if (Files.isDirectory(sources)) {
                 String name = find("(?s)</parent>.*?<artifactId>(.+?)<", Files.readString(home.resolve("pom.xml")))
                         .get(0);
-                if (!unpublished.contains(name)) {
-                    modules.add(new PublishedModule(name, sources));
-                }
+                modules.add(new PublishedModule(name, sources));
             }
         }
         return modules;
