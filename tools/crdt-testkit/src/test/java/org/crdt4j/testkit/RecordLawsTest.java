@@ -65,15 +65,9 @@ final class RecordLawsTest {
     }
 
     @Test
-    void registeredRecordAsATypeArgument_losesAnEdit() {
-        RecordLaws laws = RecordLaws.of(Notes.class)
-                .codec(Codec.builder().register(Cover.class, 100).build());
-        LawViolation violation = violationOf(laws);
-
-        assertEquals("KeepsBothEdits", violation.law());
-        assertTrue(violation.toString().contains("both replicas have {title=, tags=[], slot={"), violation::toString);
-        assertTrue(violation.toString().contains("at replica 2, slot"), violation::toString);
-        assertEquals(violation.getMessage(), violationOf(laws).getMessage());
+    void registeredRecordAsATypeArgument_mergesAsItsClassDeclares() {
+        holdOnSomeCases(RecordLaws.of(Notes.class)
+                .codec(Codec.builder().register(Cover.class, 100).build()));
     }
 
     record Span(int id, int from, int to) {
@@ -112,7 +106,8 @@ final class RecordLawsTest {
     void constructorThatChangesItsArgumentAgain_isFoundWithoutAnEdit() {
         LawViolation violation = violationOf(RecordLaws.of(Prefixed.class));
 
-        assertEquals("ReadsAsWritten", violation.law());
+        assertEquals("NoSurprises", violation.law());
+        assertTrue(violation.toString().contains("static factory method"), violation::toString);
         assertTrue(!violation.toString().contains("at replica"), violation::toString);
     }
 
@@ -148,7 +143,8 @@ final class RecordLawsTest {
     @Test
     void sealedTypes_needNoValues_andTheirCasesAreToldApart() {
         holdOnSomeCases(RecordLaws.of(Sheet.class));
-        assertEquals("ReadsAsWritten", violationOf(RecordLaws.of(Negated.class)).law());
+        String refusal = violationOf(RecordLaws.of(Negated.class)).toString();
+        assertTrue(refusal.contains("changes formula"), refusal);
     }
 
     interface Route {}
