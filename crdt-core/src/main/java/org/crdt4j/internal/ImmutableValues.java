@@ -174,7 +174,7 @@ public enum ImmutableValues {
 
     /* The first two parts are a value and its Optional. The others are looked up only in what is large, such as a report of a large value. */
     private int searchOnce(Object value, Form form, @Nullable Shape shape, int depth, int visited) {
-        Boolean decided = this == STORED && (visited <= 2 || visited >= LARGE) ? DECIDED.of(value) : null;
+        Boolean decided = (this == STORED && (visited <= 2 || visited >= LARGE)) ? DECIDED.of(value) : null;
         if (decided != null) {
             int counted = visited < Integer.MAX_VALUE - 2 * LARGE ? visited + LARGE : visited;
             return decided ? counted : ~counted;
