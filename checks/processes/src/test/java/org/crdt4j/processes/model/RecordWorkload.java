@@ -11,6 +11,7 @@ import java.util.random.RandomGenerator;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.processes.messages.Waits;
+import org.crdt4j.released.AnyRelease;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
@@ -30,7 +31,7 @@ public final class RecordWorkload implements Workload<RecordWorkload.Petition> {
 
     @Override
     public Action change(Transaction transaction, String id, RandomGenerator random) {
-        transaction.document(name()).updateOrCreate(Petition.class, before -> {
+        AnyRelease.updateOrCreate(transaction.document(name()), Petition.class, before -> {
             Set<String> signatures = new HashSet<>(before.signatures());
             signatures.add(id);
             return new Petition(before.count() + 1, signatures);
