@@ -63,7 +63,7 @@ final class Tracks {
     }
 
     /** Whether a version has events of this device that no server has confirmed. */
-    private boolean hasUnconfirmed(Track track, VersionVector version) {
+    boolean hasUnconfirmed(Track track, VersionVector version) {
         return hasOwnEvents(track, track.cursor.signed().version(), version);
     }
 

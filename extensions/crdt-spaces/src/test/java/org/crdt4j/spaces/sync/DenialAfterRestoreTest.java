@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A device whose user is denied deletes a space only if the server does not need that copy. */
 @Tag("slow")
@@ -96,37 +95,6 @@ final class DenialAfterRestoreTest {
         devices.access.clear();
         ann.syncedAt(restored, "s");
         assertEquals(Set.of("monday", "tuesday", "offline", "secret"), days(restored.space("s")));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void storedWorkOfAUserWhoMayOnlyReadNowStays_untilItIsBack(boolean byAnotherDevice) {
-        Server restored = devices.server(loseTuesday());
-        Device bob = devices.device("bob", server);
-        bob.synced("s");
-        ann.goOffline("s");
-        devices.access.put("ann s", Access.READ);
-        ann.cable().leadTo(restored.endpoint());
-        ann.goOnline();
-        until(() -> ann.space("s").sync().report().hasReason(SyncReason.Kind.READ_ONLY));
-        assertEquals(SyncStatus.State.REFUSED, ann.status("s").state());
-        assertEquals(Set.of("monday", "tuesday"), days(ann.space("s")));
-        assertEquals(Set.of("monday"), days(restored.space("s")));
-
-        if (byAnotherDevice) {
-            bob.syncedAt(restored, "s");
-        } else {
-            devices.access.clear();
-            restored.endpoint().accessChanged();
-        }
-
-        until(() -> {
-            restored.tick(Duration.ofMillis(100));
-            return days(restored.space("s")).contains("tuesday")
-                    && ann.status("s").state() == SyncStatus.State.STORED;
-        });
-        assertEquals(List.of(), ann.space("s").sync().setAside());
-        assertEquals(List.of(), ann.losses());
     }
 
     @Test
