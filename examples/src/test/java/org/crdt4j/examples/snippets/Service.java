@@ -12,16 +12,16 @@ public class Service {
         Replica replica = Replica.builder("eu").open();
         GossipNode node = GossipNode.builder(replica).seeds(seeds).start();
         // snippet: service
-        Thread end = new Thread(() -> {
+        var end = new Thread(() -> {
             node.leave(); // with a storage, call close() instead
-            System.out.println(node.unconfirmedAtClose() + " changes were not handed over");
+            IO.println(node.unconfirmedAtClose() + " changes were not handed over");
             replica.close();
         });
         Runtime.getRuntime().addShutdownHook(end); // runs at SIGTERM and Ctrl-C
         while (!node.awaitData(Duration.ofSeconds(10)) && !node.isClosed()) { // before the first request
-            System.out.println("eu waits for the data of its cluster");
+            IO.println("eu waits for the data of its cluster");
         }
-        System.out.println("eu listens on " + node.address());
+        IO.println("eu listens on " + node.address());
         new CountDownLatch(1).await(); // without it the process would end here
         // end
     }

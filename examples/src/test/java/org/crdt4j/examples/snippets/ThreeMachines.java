@@ -15,8 +15,8 @@ public class ThreeMachines {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         String machine = arguments[0];
         // snippet: three-machines
-        Replica replica = Replica.builder(machine).open(); // "shop-1", "shop-2" or "shop-3"
-        GossipNode node = GossipNode.builder(replica)
+        var replica = Replica.builder(machine).open(); // "shop-1", "shop-2" or "shop-3"
+        var node = GossipNode.builder(replica)
                 .listen("0.0.0.0", 7400)
                 .seeds("shop-1:7400", "shop-2:7400", "shop-3:7400")
                 .secret(System.getenv("SHOP_SECRET").getBytes(UTF_8))

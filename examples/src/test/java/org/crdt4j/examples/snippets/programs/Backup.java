@@ -9,14 +9,25 @@ public class Backup {
     public static void main(String[] arguments) {
         Path folder = Path.of(arguments[0]); // the argument is a directory
         Path backup = folder.resolve("shop.backup");
-        try (Replica replica = open(folder.resolve("old-disk"))) {
+        try (var replica = open(folder.resolve("old-disk"))) {
             replica.<String>set("orders").add("o-17");
-            replica.exportTo(backup); // the replica stays open
+            // snippet: backup
+            replica.exportTo(backup); // other threads go on writing
+            // end
         }
 
-        try (Replica replica = open(folder.resolve("new-disk"))) {
-            replica.importFrom(backup);
-            System.out.println(replica.set("orders").snapshot()); // prints [o-17]
+        Path emptyDirectory = folder.resolve("new-disk");
+        // snippet: restore
+        try (var replica = Replica.builder("eu")
+                .storage(DurableStorage.open(emptyDirectory))
+                .open()) {
+            var refused = replica.importFrom(backup); // the objects that exceed a limit
+            IO.println(refused); // prints []
+        }
+        // end
+
+        try (var replica = open(emptyDirectory)) {
+            IO.println(replica.set("orders").snapshot()); // prints [o-17]
         }
     }
 

@@ -9,14 +9,14 @@ public class Visits {
     public static void main(String[] arguments) {
         Path directory = Path.of(arguments[0], "eu"); // the argument is a directory
         // snippet: durable
-        try (Replica replica =
+        try (var replica =
                 Replica.builder("eu").storage(DurableStorage.open(directory)).open()) {
             replica.counter("visits").increment();
         }
         // end
-        try (Replica replica =
+        try (var replica =
                 Replica.builder("eu").storage(DurableStorage.open(directory)).open()) {
-            System.out.println(replica.counter("visits").value()); // prints 1
+            IO.println(replica.counter("visits").value()); // prints 1
         }
     }
 }
