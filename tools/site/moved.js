@@ -63,7 +63,18 @@ export const MOVED_SECTIONS = {
     'four-hard-mechanisms': 'docs/internals/mechanisms.html#hard-mechanisms',
   },
   'docs/operate/production.html': {
-    'a-clock-that-is-behind': 'docs/operate/production.html#clocks',
+    'a-clock-that-is-behind': 'docs/operate/clocks.html#clocks',
+    'clocks': 'docs/operate/clocks.html#clocks',
+    'after-a-clock-was-wrong': 'docs/operate/clocks.html#after-a-clock-was-wrong',
+    'a-lack-of-heap': 'docs/operate/production.html#outofmemoryerror',
+    'a-full-disk': 'docs/operate/storage.html#disk-and-heap',
+  },
+  'docs/operate/storage.html': {
+    'after-a-restore': 'docs/operate/storage.html#restore',
+    'when-something-is-wrong': 'docs/operate/storage.html#a-damaged-directory',
+  },
+  'docs/reference/guarantees.html': {
+    'known-cases-of-a-wrong-value': 'docs/reference/guarantees.html#known-faults',
   },
   'docs/reference/performance.html': {
     'the-heap-of-elements-and-small-objects': 'docs/reference/performance.html#memory-and-snapshots',

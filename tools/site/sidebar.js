@@ -51,8 +51,9 @@ export function sidebar(folder) {
   const lateEvents = take(page => late.includes(page)).map(item);
   const library = take(page => /^(index\.md|docs\/[^/]+)$/.test(page)).map(item);
   const reference = folderItems('docs/reference');
+  const releases = folderItems('docs/releases').reverse();
   library.push(...folderItems('docs'), group('Reference', reference), group('Examples', folderItems('examples')));
-  library.push(...take(page => ['SECURITY.md', 'CHANGELOG.md'].includes(page)).map(item));
+  library.push(...take(page => ['SECURITY.md', 'CHANGELOG.md'].includes(page)).map(item), group('Earlier releases', releases));
   return [
     { ...group('Library', library), collapsed: false },
     group('Late events', lateEvents),

@@ -11,7 +11,7 @@ import { serve } from '../serve.js';
 
 const SCREENS = { desktop: { width: 1366, height: 900 }, phone: { width: 390, height: 844 } };
 const PAGES = { readme: '', manual: 'docs/', tutorial: 'docs/tutorial.html', types: 'docs/types/', engines: 'docs/guide/engines.html',
-  operations: 'docs/guide/operations.html#with-your-own-kryo', changelog: 'CHANGELOG.html#110', presence: 'docs/recipes/presence.html',
+  operations: 'docs/guide/operations.html#with-your-own-kryo', changelog: 'CHANGELOG.html#breaks', presence: 'docs/recipes/presence.html',
   performance: 'docs/reference/performance.html' };
 // What newcomers search for, and the page that has to be among the first four results.
 const SEARCHES = {
