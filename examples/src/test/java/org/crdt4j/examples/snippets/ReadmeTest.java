@@ -4,40 +4,35 @@ package org.crdt4j.examples.snippets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
-import org.crdt4j.set.AddWinsSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-/** The snippets of README.md, and the first steps with a replica. */
+/** The example of README.md, and the first steps with a replica. */
 final class ReadmeTest {
 
     @Test
-    void plainSet() throws Throwable {
-        assertEquals(List.of("[tea] [tea]"), Printed.by(ReadmeTest::showPlainSet));
-    }
-
-    private static void showPlainSet() {
-        // snippet: readme-set
-        var dublin = new AddWinsSet<String>(); // an OR-set, from org.crdt4j.set
-        dublin.add("tea");
-        var madrid = dublin.fork(); // an independent copy
-
-        madrid.remove("tea"); // one copy removes the tea ...
-        dublin.add("tea"); // ... while the other adds it again
-
-        madrid.merge(dublin);
-        dublin.merge(madrid);
-        System.out.println(dublin.value() + " " + madrid.value()); // [tea] [tea]: the addition wins
-
-        byte[] bytes = Codec.standard().save(madrid); // from org.crdt4j.codec; to send to another process
-        // end
-        assertEquals(
-                madrid.value(), Codec.standard().load(AddWinsSet.type(), bytes).value());
+    @Tag("slow")
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void example_runsWithOnlyTheCore() throws Exception {
+        var core = Replica.class.getProtectionDomain().getCodeSource().getLocation();
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        Path.of(core.toURI()).toString(),
+                        "tutorial/Votes.java")
+                .redirectErrorStream(true)
+                .start();
+        try (var output = process.inputReader()) {
+            assertEquals(List.of("Task[title=Fix the roof, done=true, votes=2]"), output.readAllLines());
+        }
+        assertEquals(0, process.waitFor());
     }
 
     @Test
