@@ -31,25 +31,30 @@ final class Catalogue {
 
     private static final List<Figure<ReplicaStats>> REPLICA = List.of(
             of("replica.objects", GAUGE, OBJECTS, "objects in the replica", ReplicaStats::objects),
-            of("replica.events", COUNTER, EVENTS, "local events", ReplicaStats::localEvents),
+            of(
+                    "replica.events",
+                    COUNTER,
+                    EVENTS,
+                    "changes and transactions that this replica has made",
+                    ReplicaStats::localEvents),
             of(
                     "replica.pushes",
                     COUNTER,
                     EVENTS,
-                    "pushed events of other replicas that were applied",
+                    "pushed changes of other replicas that were applied",
                     ReplicaStats::pushesApplied),
-            of("replica.rows", COUNTER, "rows", "objects received in comparisons", ReplicaStats::rowsJoined),
+            of("replica.rows", COUNTER, "rows", "objects received by anti-entropy", ReplicaStats::rowsJoined),
             of(
                     "replica.answers",
                     COUNTER,
                     "answers",
-                    "comparisons that were received completely",
+                    "rounds of anti-entropy that were received completely",
                     ReplicaStats::answersCompleted),
             of(
                     "replica.scans",
                     COUNTER,
                     "scans",
-                    "those comparisons that covered all objects",
+                    "those rounds that covered all objects",
                     ReplicaStats::scansCompleted),
             of(
                     "replica.groups",
@@ -61,7 +66,7 @@ final class Catalogue {
                     "replica.holes",
                     COUNTER,
                     EVENTS,
-                    "events and objects that arrived before their predecessors",
+                    "changes and objects that arrived before their predecessors",
                     ReplicaStats::holes),
             of(
                     "replica.divergences",
@@ -73,7 +78,7 @@ final class Catalogue {
                     "replica.identities",
                     COUNTER,
                     TIMES,
-                    "identity changes, after a retirement or a duplicate identity",
+                    "changes of the replica ID, after a retirement or a duplicate ID",
                     ReplicaStats::identities),
             of("replica.collected", COUNTER, OBJECTS, "empty objects that were dropped", ReplicaStats::collected),
             of(
@@ -108,7 +113,7 @@ final class Catalogue {
                     "replica.behind",
                     GAUGE,
                     EVENTS,
-                    "events that this replica lacked when a peer last reported its version",
+                    "changes that this replica lacked when a peer last reported its version",
                     stats -> stats.behind().values().stream()
                             .mapToLong(Long::longValue)
                             .sum()));
@@ -130,7 +135,7 @@ final class Catalogue {
                     "replica.listener.dropped",
                     COUNTER,
                     MESSAGES,
-                    "pushes that a slow sink did not get; peers get these changes when they compare",
+                    "pushes that a slow sink did not get; peers get these changes by anti-entropy",
                     ListenerCalls::dropped));
 
     private static final List<Figure<NodeStats>> NODE = List.of(
@@ -143,9 +148,9 @@ final class Catalogue {
                     "node.collapses",
                     COUNTER,
                     TIMES,
-                    "changes that did not fit into the queue of a peer and were left to a comparison",
+                    "changes that did not fit into the queue of a peer and were left to anti-entropy",
                     NodeStats::collapses),
-            of("node.reconnects", COUNTER, TIMES, "peers that were linked again", NodeStats::reconnects),
+            of("node.reconnects", COUNTER, TIMES, "peers that were connected again", NodeStats::reconnects),
             of(
                     "node.probes",
                     COUNTER,
@@ -190,7 +195,7 @@ final class Catalogue {
                         "crdt4j.replica.compaction.late",
                         COUNTER,
                         "changes",
-                        "changes that came after the traces which they needed were forgotten",
+                        "changes that came after the tombstones that they needed were dropped",
                         Map.of()),
                 () -> node.replica().compaction().lateChanges());
         NODE.forEach(figure -> metrics.add(figure.meter, () -> figure.value.applyAsLong(node.stats())));
@@ -211,7 +216,7 @@ final class Catalogue {
                         Map.of()),
                 () -> node.threadFailure().isPresent() ? 1 : 0);
         metrics.add(
-                new Meter("crdt4j.node.peers", GAUGE, "links", "peers with a link", Map.of()),
+                new Meter("crdt4j.node.peers", GAUGE, "links", "connected peers", Map.of()),
                 () -> node.peers().size());
         metrics.add(
                 new Meter("crdt4j.node.queued", GAUGE, BYTES, "bytes of changes that wait to be sent", Map.of()),
