@@ -9,17 +9,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.testkit.spaces.TestClient;
-import org.crdt4j.testkit.spaces.TestServer;
 import org.junit.jupiter.api.Test;
 
-/** The code of docs/guide/application-tests.md and docs/extensions/devices/testing.md. */
+/** The code of docs/guide/application-tests.md. */
 class ApplicationTestsTest {
 
     @Test
@@ -93,23 +90,4 @@ class ApplicationTestsTest {
         }
     }
     // end
-
-    @Test
-    void clients() {
-        // snippet: test-clients
-        try (TestServer server = TestServer.start()) {
-            TestClient ann = server.client("ann");
-            TestClient bob = server.client("bob");
-
-            ann.goOffline();
-            ann.space("list").set("items").add("milk");
-            ann.restart(); // the change is in the store of her device
-            bob.space("list").set("items").add("tea");
-            bob.sync("list");
-
-            ann.goOnline();
-            assertEquals(Set.of("milk", "tea"), ann.sync("list").set("items").snapshot());
-        }
-        // end
-    }
 }

@@ -35,7 +35,7 @@ public class CountSales {
                     });
                 }
             }
-            System.out.println(sold.value()); // prints {tea=3}
+            IO.println(sold.value()); // prints {tea=3}
         }
         // end
     }

@@ -17,7 +17,7 @@ public class EditorServer {
                 YServer server = YServer.builder(spaces)
                         .port(Integer.parseInt(arguments[1]))
                         .start()) {
-            System.out.println("editors connect to ws://127.0.0.1:" + server.port() + "; press Enter to stop");
+            IO.println("editors connect to ws://127.0.0.1:" + server.port() + "; press Enter to stop");
             System.in.read();
         }
         // end

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The JavaScript on the page about editors is part of the scripts that the tests run in Chromium. */
+/** The JavaScript on the pages about editors is part of the scripts that the tests run in Chromium. */
 final class PageScriptsTest {
 
     @Test
@@ -20,7 +20,9 @@ final class PageScriptsTest {
                 + Files.readString(Path.of("src/test/js/tiptap.js"))
                 + Files.readString(Path.of("src/test/js/tiptap-websocket.js"));
         List<String> blocks = Pattern.compile("```js\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/extensions/yjs/README.md")))
+                .matcher(Files.readString(Path.of("../docs/extensions/yjs/README.md"))
+                        + Files.readString(Path.of("../docs/extensions/yjs/deleting.md"))
+                        + Files.readString(Path.of("../docs/extensions/yjs/limits.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

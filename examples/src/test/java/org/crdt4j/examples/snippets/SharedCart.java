@@ -20,7 +20,7 @@ public class SharedCart {
 
             // Only this example waits: every instance gets the change by itself a moment later.
             if (second.await(first.readToken("cart/ann"), Duration.ofMinutes(5))) {
-                System.out.println(second.set("cart/ann").snapshot()); // prints [milk]
+                IO.println(second.set("cart/ann").snapshot()); // prints [milk]
             }
         }
         // end

@@ -19,7 +19,7 @@ public class Minutes {
                 title.format(0, 7, Map.of("strong", Map.of()));
             });
             String xml = page.read(document -> document.xml("prosemirror").value());
-            System.out.println(xml); // prints <h1><strong>Minutes</strong> of today</h1>
+            IO.println(xml); // prints <h1><strong>Minutes</strong> of today</h1>
             // end
         }
     }

@@ -22,11 +22,11 @@ public class PlanWithHistory {
             plan.text("title").append(" on Mars");
 
             PastSpace approved = history.at("approved");
-            System.out.println(approved.text("title")); // prints Open a shop
-            System.out.println(plan.text("title")); // prints Open a shop on Mars
+            IO.println(approved.text("title")); // prints Open a shop
+            IO.println(plan.text("title")); // prints Open a shop on Mars
 
             history.restore(approved);
-            System.out.println(plan.text("title")); // prints Open a shop
+            IO.println(plan.text("title")); // prints Open a shop
         }
         // end
     }

@@ -26,8 +26,8 @@ public class UnsentNote {
 
             // snippet: set-aside-first
             for (SetAsideWork work : ann.spaces().sync().setAside()) {
-                System.out.println(work.space() + " " + work.reason().kind()); // prints job/1 NO_ACCESS
-                System.out.println(work.read().set("notes").elements()); // prints [Tile is broken]
+                IO.println(work.space() + " " + work.reason().kind()); // prints job/1 NO_ACCESS
+                IO.println(work.read().set("notes").elements()); // prints [Tile is broken]
             }
             // end
         }
