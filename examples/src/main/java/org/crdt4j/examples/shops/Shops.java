@@ -35,6 +35,21 @@ import org.crdt4j.spaces.Spaces;
 /**
  * One instance of a service for many shops. Each shop has a {@link Checkout} in a space of its own, and a queue in the inbox.
  * A follower notes when each shop is due, so a {@link #round} loads only the spaces that have work. Thread-safe.
+ *
+ * <p>A round visits the shops that have events, those that are due, and up to ten that have had no visit for a day. A
+ * visit locks the row of its shop, records the waiting events, and calls {@code upkeep}. The key of a letter is unique
+ * only within its shop. A deleted shop leaves its letters and later events in their tables, so do not use its name
+ * again.
+ *
+ * <ul>
+ *   <li>If an instance is killed, the others record its unconfirmed events and take over its actions.
+ *   <li>If an instance hangs during a visit, that shop waits for five minutes. If the shop is deleted before the
+ *       instance wakes up, repeat the deletion.
+ *   <li>If no instance runs, the events wait in the inbox, and then count as punctual.
+ *   <li>If a visit fails, the other shops go on, and the next round tries again.
+ *   <li>After a long outage of the database, no order times out for one timeout. An instance that starts later does not
+ *       know of the outage, so it can cancel an order whose charge is still on its way. That charge is refunded.
+ * </ul>
  */
 public final class Shops implements AutoCloseable {
 

@@ -36,6 +36,24 @@ import org.jspecify.annotations.Nullable;
  * DataSource)} can log in, and leads to the same database as the pool. If it says that the queue of notifications is half full, end the
  * session that listens and stays in a transaction; {@code pg_stat_activity} shows it. HikariCP's {@code leakDetectionThreshold} reports
  * the listening connection as a leak, which a second source avoids.
+ *
+ * <p>Without that statement, a server notices the restore when the first device with lost changes connects, and all
+ * processes take new replica IDs. A process then drops its first unconfirmed changes of that space. If it has stored
+ * changes under the numbers of lost ones, the device returns to the server's copy, and sets its own work aside. The
+ * check fails if the clock of a server was wrong by more than the restore took, after 100 further starts that have
+ * written to the space, and after a second restore. It does not cover work that a revocation has set aside. Servers can
+ * also differ if the old IDs end by a failover or a late statement while a process stores its first change of a space,
+ * or if a process was not stopped for the restore.
+ *
+ * <p>If the database refuses one of the functions that show a failover, as Amazon Aurora does unless {@code wal_level}
+ * is {@code logical}, each restart of it counts as a failover. A commit that always exceeds {@code statement_timeout}
+ * is repeated without end, and delays the other spaces. An open transaction on a standby with {@code
+ * hot_standby_feedback} slows commits down like one on the primary.
+ *
+ * <p>The secret in the name of the channel for notifications is passed as a parameter, so {@code pg_stat_activity} does
+ * not show it. The roles {@code pg_read_all_stats} and {@code pg_monitor} can see it if {@code
+ * pg_stat_statements.track} is {@code all}, if the URL has {@code preferQueryMode=simple}, or if the listening user may
+ * not use PL/pgSQL. The listening connection is replaced if it breaks, or stalls for 15 seconds.
  */
 public final class JdbcStore implements Store {
     private interface Call<R extends @Nullable Object> {

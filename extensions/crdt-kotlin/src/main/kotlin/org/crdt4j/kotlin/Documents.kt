@@ -10,6 +10,10 @@ import org.crdt4j.replica.ReplicatedDocument
 /**
  * Returns the document as a data class or a record, with the defaults for absent fields.
  *
+ * Defaults apply to registers, and to nested data classes that are not nullable. `@OrElse` and the default of a
+ * `ClassHistory` take precedence. A class with `@JvmRecord` is read as a Java record, so its nullable properties are
+ * null while they are not stored, and a nested record that may be absent has to be an `Optional`.
+ *
  * @throws IllegalArgumentException if the class cannot be used as a document
  * @throws IllegalStateException if a field is absent whose parameter is not nullable and has no default, or if the constructor refuses the
  *   values

@@ -115,6 +115,9 @@ public final class YImport {
      * its updates as files in any order. The name of the document is that of the file or folder, decoded like a part of a URL:
      * {@code team%2Fnotes} is {@code team/notes}. Names that begin with a dot are left out.
      *
+     * <p>The names in the LevelDB of y-websocket are encoded already, so name the file of such a document {@code
+     * name.replaceAll('/', '%2F')}. Importing a file takes as much direct memory as the file is large.
+     *
      * @throws IOException if the folder cannot be listed
      */
     public Report fromFolder(Path folder) throws IOException {

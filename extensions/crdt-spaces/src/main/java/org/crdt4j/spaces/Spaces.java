@@ -165,6 +165,9 @@ public final class Spaces implements AutoCloseable {
      * of heap or threads, and usually repair what it has interrupted. This names the first {@link Error} that they or their store could not repair. They go on
      * working, and the result stays until they are opened again, which is the remedy.
      *
+     * <p>A space in which an update cannot be completed is loaded again, after its earlier changes are stored. Until
+     * then, further changes of that space throw an {@code IllegalStateException}.
+     *
      * @since 1.4.0
      */
     public Optional<String> threadFailure() {

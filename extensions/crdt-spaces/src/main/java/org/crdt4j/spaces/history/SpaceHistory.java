@@ -93,6 +93,8 @@ public final class SpaceHistory {
     /**
      * Returns the space as it was after a revision.
      *
+     * <p>The classes that the space had then must still be registered.
+     *
      * @param revision its number; 0 for the empty space
      * @throws NoSuchElementException if there is no such revision, or it is no longer kept
      */
@@ -134,6 +136,9 @@ public final class SpaceHistory {
 
     /**
      * Names the present version. A named version is kept when the history is thinned.
+     *
+     * <p>A failover that loses commits also loses their revisions and names. A process that still has those changes
+     * stores them as new revisions, and a version that is named before then lacks them.
      *
      * @param label 1 to 200 characters, without control characters
      * @throws IllegalArgumentException if another version has this name

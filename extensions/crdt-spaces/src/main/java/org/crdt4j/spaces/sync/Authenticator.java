@@ -12,6 +12,9 @@ import org.crdt4j.spaces.socket.Handshake;
  * minutes at most. The client connects again with a token from its supplier, and loses no change. An upload that is arriving at the
  * expiry may finish within those 15 minutes.
  *
+ * <p>If the authenticator checks the token itself and refuses it, an upload that is arriving starts again. Such a token
+ * has to last longer than the upload of one value or transaction.
+ *
  * @param <U> the application's class for a user
  */
 @FunctionalInterface

@@ -44,6 +44,15 @@ public interface DeviceSync {
      * either direction. After a start of the app, a clock that is ahead is corrected only once the client has connected.
      *
      * <p>The default implementation, which no client of the library uses, returns the time of the system.
+     *
+     * <p>The clock of the device is that of its {@code ClientNetwork}, and not the time of its replicas. Events and
+     * operations keep the time that they were given, so a position from the future is replaced only after the device
+     * has connected. Other writes from the future get the present time before they are uploaded, which ends the undo
+     * steps of their space.
+     *
+     * <p>A device may call the {@code upkeep} of a feed or of latest values. That drops data only by the time that the
+     * server has sent, and only if the user may write. In the feed of a reader, a reply whose parent is missing appears
+     * only after the server has called {@code upkeep}.
      */
     default Instant now() {
         return Instant.now();

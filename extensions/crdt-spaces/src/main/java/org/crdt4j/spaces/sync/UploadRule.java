@@ -48,6 +48,14 @@ import java.util.List;
  * <p>A check costs what the upload changes and what the rule reads. After a refusal, the device reads its log of the space and
  * rebuilds the objects with unsent changes, so many refusals among thousands of such changes can take seconds.
  *
+ * <p>Rules cost two more small writes to the database for each accepted upload, and one row in the space for each
+ * device that has had a refusal. If a server dies during an upload, the device may learn of a refusal only after 30
+ * seconds.
+ *
+ * <p>A rule does not see an edit of an item that was removed meanwhile, or a reply in a feed whose parent is missing.
+ * No rule is asked when the feed later shows that reply. An operation-based type of the application has to combine its
+ * reports in {@code inOneReport}, unless it extends {@code KernelCrdt} or is a {@code PureOperationLog}.
+ *
  * @param <U> the application's class for a user
  */
 @FunctionalInterface
