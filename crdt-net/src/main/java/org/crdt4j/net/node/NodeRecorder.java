@@ -7,6 +7,7 @@ import jdk.jfr.DataAmount;
 import jdk.jfr.Description;
 import jdk.jfr.Event;
 import jdk.jfr.FlightRecorder;
+import jdk.jfr.FlightRecorderListener;
 import jdk.jfr.Label;
 import jdk.jfr.Name;
 import jdk.jfr.Period;
@@ -144,7 +145,7 @@ final class NodeRecorder implements NodeListener {
     }
 
     private final String node;
-    private @Nullable Runnable statistics;
+    private @Nullable Statistics statistics;
 
     NodeRecorder(String node) {
         this.node = node;
@@ -161,6 +162,9 @@ final class NodeRecorder implements NodeListener {
     }
 
     private void link(ReplicaId peer, String name, boolean linked) {
+        if (!FlightRecorder.isInitialized()) {
+            return;
+        }
         LinkEvent event = new LinkEvent();
         if (event.isEnabled()) {
             event.node = node;
@@ -173,6 +177,9 @@ final class NodeRecorder implements NodeListener {
 
     @Override
     public void memberChanged(MemberStatus member) {
+        if (!FlightRecorder.isInitialized()) {
+            return;
+        }
         MemberEvent event = new MemberEvent();
         if (event.isEnabled()) {
             event.node = node;
@@ -186,6 +193,9 @@ final class NodeRecorder implements NodeListener {
 
     @Override
     public void diverged(Divergence divergence) {
+        if (!FlightRecorder.isInitialized()) {
+            return;
+        }
         DivergenceEvent event = new DivergenceEvent();
         if (event.isEnabled()) {
             event.node = node;
@@ -207,6 +217,9 @@ final class NodeRecorder implements NodeListener {
     }
 
     private void reject(RejectReason reason, String remote, boolean byPeer) {
+        if (!FlightRecorder.isInitialized()) {
+            return;
+        }
         RejectEvent event = new RejectEvent();
         if (event.isEnabled()) {
             event.node = node;
@@ -220,9 +233,8 @@ final class NodeRecorder implements NodeListener {
     /** Records the figures every second while a recording is active. */
     void start(Driver driver, Participant participant) {
         if (participant instanceof Participant.Real real && FlightRecorder.isAvailable()) {
-            Runnable hook = () -> record(driver, real.replica());
-            FlightRecorder.addPeriodicEvent(StatisticsEvent.class, hook);
-            statistics = hook;
+            statistics = new Statistics(() -> record(driver, real.replica()));
+            FlightRecorder.addListener(statistics);
         }
     }
 
@@ -246,8 +258,38 @@ final class NodeRecorder implements NodeListener {
 
     void stop() {
         if (statistics != null) {
-            FlightRecorder.removePeriodicEvent(statistics);
+            statistics.stop();
             statistics = null;
+        }
+    }
+
+    /**
+     * Registers the periodic event once the JVM has a flight recorder, which may be never. The first use of any event loads about 200 classes.
+     * The recorder calls this under its own lock, so it takes none.
+     */
+    private static final class Statistics implements FlightRecorderListener {
+
+        private final Runnable hook;
+        private volatile boolean isStopped;
+
+        Statistics(Runnable hook) {
+            this.hook = hook;
+        }
+
+        @Override
+        public void recorderInitialized(FlightRecorder recorder) {
+            FlightRecorder.addPeriodicEvent(StatisticsEvent.class, hook);
+            if (isStopped) {
+                FlightRecorder.removePeriodicEvent(hook);
+            }
+        }
+
+        void stop() {
+            isStopped = true;
+            FlightRecorder.removeListener(this);
+            if (FlightRecorder.isInitialized()) {
+                FlightRecorder.removePeriodicEvent(hook);
+            }
         }
     }
 }

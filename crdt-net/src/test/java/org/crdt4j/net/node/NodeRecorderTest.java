@@ -4,15 +4,18 @@ package org.crdt4j.net.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.BufferedReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingStream;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.testing.Jvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +46,44 @@ class NodeRecorderTest {
             assertTrue(seen.await(2, TimeUnit.MINUTES), "never recorded");
             return event.get();
         }
+    }
+
+    /** Links two nodes in a JVM without a flight recorder, and then starts one. */
+    static final class LateRecording {
+
+        public static void main(String[] arguments) throws Exception {
+            try (Replica eu = Replica.builder("eu").open();
+                    Replica us = Replica.builder("us").open();
+                    GossipNode node = LiveNodes.patient(eu).start();
+                    GossipNode peer = LiveNodes.patient(us)
+                            .seeds(node.address().toString())
+                            .start()) {
+                assertTrue(peer.awaitPeers(1, Duration.ofMinutes(2)));
+                System.out.println("recording");
+                try (RecordingStream stream = new RecordingStream()) {
+                    First figures = new First(stream, "crdt4j.Statistics", event -> event.getInt("peers") == 1);
+                    stream.startAsync();
+                    figures.await();
+                }
+            }
+        }
+    }
+
+    @Test
+    void nodeLoadsNoRecorder_andOneThatStartsLaterGetsItsFigures() throws Exception {
+        Process process = Jvm.of(LateRecording.class)
+                .options("-Xlog:class+load::none")
+                .process()
+                .start();
+        List<String> steps;
+        try (BufferedReader output = process.inputReader()) {
+            steps = output.lines()
+                    .map(line -> line.split(" ", 2)[0])
+                    .filter(word -> word.equals("recording") || word.equals("jdk.jfr.internal.MetadataRepository"))
+                    .toList();
+        }
+        assertEquals(0, process.waitFor());
+        assertEquals(List.of("recording", "jdk.jfr.internal.MetadataRepository"), steps);
     }
 
     @Test
