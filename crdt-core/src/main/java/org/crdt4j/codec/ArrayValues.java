@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
-import static java.util.Map.entry;
-
 import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -17,52 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Arrays other than {@code byte[]}. Arrays do not define {@code equals}, so they cannot be keys. */
 final class ArrayValues {
-
-    static final Map<Integer, ValueFormat<?>> FORMATS = Map.ofEntries(
-            entry(Tag.BOOLEANS, counted(ArrayValues::writeBooleans, ArrayValues::readBooleans)),
-            entry(
-                    Tag.SHORTS,
-                    numbers(
-                            Short.BYTES,
-                            short[]::new,
-                            (array, to) -> to.asShortBuffer().put(array),
-                            (array, from) -> from.asShortBuffer().get(array))),
-            entry(
-                    Tag.INTEGERS,
-                    numbers(
-                            Integer.BYTES,
-                            int[]::new,
-                            (array, to) -> to.asIntBuffer().put(array),
-                            (array, from) -> from.asIntBuffer().get(array))),
-            entry(
-                    Tag.LONGS,
-                    numbers(
-                            Long.BYTES,
-                            long[]::new,
-                            (array, to) -> to.asLongBuffer().put(array),
-                            (array, from) -> from.asLongBuffer().get(array))),
-            entry(
-                    Tag.FLOATS,
-                    numbers(
-                            Float.BYTES,
-                            float[]::new,
-                            (array, to) -> to.asFloatBuffer().put(array),
-                            (array, from) -> from.asFloatBuffer().get(array))),
-            entry(
-                    Tag.DOUBLES,
-                    numbers(
-                            Double.BYTES,
-                            double[]::new,
-                            (array, to) -> to.asDoubleBuffer().put(array),
-                            (array, from) -> from.asDoubleBuffer().get(array))),
-            entry(
-                    Tag.CHARACTERS,
-                    numbers(
-                            Character.BYTES,
-                            char[]::new,
-                            (array, to) -> to.asCharBuffer().put(array),
-                            (array, from) -> from.asCharBuffer().get(array))),
-            entry(Tag.OBJECTS, counted(ArrayValues::writeObjects, ArrayValues::readObjects)));
 
     static final Map<Class<?>, Integer> TAGS = Map.of(
             boolean[].class, Tag.BOOLEANS,
@@ -83,6 +35,51 @@ final class ArrayValues {
     }
 
     private ArrayValues() {}
+
+    /** Returns the format of a tag, or null if its values are of another kind. */
+    static @Nullable ValueFormat<?> formatOf(int tag) {
+        return switch (tag) {
+            case Tag.BOOLEANS -> counted(ArrayValues::writeBooleans, ArrayValues::readBooleans);
+            case Tag.SHORTS ->
+                numbers(
+                        Short.BYTES,
+                        short[]::new,
+                        (array, to) -> to.asShortBuffer().put(array),
+                        (array, from) -> from.asShortBuffer().get(array));
+            case Tag.INTEGERS ->
+                numbers(
+                        Integer.BYTES,
+                        int[]::new,
+                        (array, to) -> to.asIntBuffer().put(array),
+                        (array, from) -> from.asIntBuffer().get(array));
+            case Tag.LONGS ->
+                numbers(
+                        Long.BYTES,
+                        long[]::new,
+                        (array, to) -> to.asLongBuffer().put(array),
+                        (array, from) -> from.asLongBuffer().get(array));
+            case Tag.FLOATS ->
+                numbers(
+                        Float.BYTES,
+                        float[]::new,
+                        (array, to) -> to.asFloatBuffer().put(array),
+                        (array, from) -> from.asFloatBuffer().get(array));
+            case Tag.DOUBLES ->
+                numbers(
+                        Double.BYTES,
+                        double[]::new,
+                        (array, to) -> to.asDoubleBuffer().put(array),
+                        (array, from) -> from.asDoubleBuffer().get(array));
+            case Tag.CHARACTERS ->
+                numbers(
+                        Character.BYTES,
+                        char[]::new,
+                        (array, to) -> to.asCharBuffer().put(array),
+                        (array, from) -> from.asCharBuffer().get(array));
+            case Tag.OBJECTS -> counted(ArrayValues::writeObjects, ArrayValues::readObjects);
+            default -> null;
+        };
+    }
 
     private static Map<Integer, Class<?>> elements() {
         Map<Integer, Class<?>> elements = new HashMap<>();

@@ -20,43 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Further classes of the Java platform. */
 final class Platform {
 
-    static final Map<Integer, ValueFormat<?>> FORMATS = Map.ofEntries(
-            entry(Tag.URI, new LengthPrefixed<>(Platform::writeUri, Platform::readUri)),
-            entry(
-                    Tag.CURRENCY,
-                    LengthPrefixed.<Currency>scalar(
-                            (value, out) -> Text.write(value.getCurrencyCode(), out), Platform::readCurrency)),
-            entry(Tag.LOCALE, LengthPrefixed.scalar(Platform::writeLocale, Platform::readLocale)),
-            entry(
-                    Tag.BITS,
-                    LengthPrefixed.<BitSet>scalar((value, out) -> out.write(value.toByteArray()), Platform::readBits)),
-            entry(
-                    Tag.ENTRY,
-                    new LengthPrefixed<Map.Entry<?, ?>>(
-                            (value, out) -> {
-                                out.writePart(value.getKey());
-                                out.writePart(value.getValue());
-                            },
-                            in -> entryOf(in.readPart(), in.readPart()))),
-            entry(
-                    Tag.OPTIONAL_INT,
-                    LengthPrefixed.<OptionalInt>scalar(
-                            (value, out) -> value.ifPresent(out::writeZigzag),
-                            in -> in.remaining() == 0 ? OptionalInt.empty() : OptionalInt.of(in.readInteger()))),
-            entry(
-                    Tag.OPTIONAL_LONG,
-                    LengthPrefixed.<OptionalLong>scalar(
-                            (value, out) -> value.ifPresent(out::writeZigzag),
-                            in -> in.remaining() == 0 ? OptionalLong.empty() : OptionalLong.of(in.readZigzag()))),
-            entry(
-                    Tag.OPTIONAL_DOUBLE,
-                    LengthPrefixed.<OptionalDouble>scalar(
-                            (value, out) ->
-                                    value.ifPresent(number -> out.writeFixed(Double.doubleToLongBits(number), 8)),
-                            in -> in.remaining() == 0
-                                    ? OptionalDouble.empty()
-                                    : OptionalDouble.of(Double.longBitsToDouble(in.readFixed(8))))));
-
     static final Map<Class<?>, Integer> TAGS = Map.ofEntries(
             entry(URI.class, Tag.URI),
             entry(Currency.class, Tag.CURRENCY),
@@ -68,6 +31,41 @@ final class Platform {
             entry(Map.Entry.class, Tag.ENTRY));
 
     private Platform() {}
+
+    /** Returns the format of a tag, or null if its values are of another kind. */
+    static @Nullable ValueFormat<?> formatOf(int tag) {
+        return switch (tag) {
+            case Tag.URI -> new LengthPrefixed<>(Platform::writeUri, Platform::readUri);
+            case Tag.CURRENCY ->
+                LengthPrefixed.<Currency>scalar(
+                        (value, out) -> Text.write(value.getCurrencyCode(), out), Platform::readCurrency);
+            case Tag.LOCALE -> LengthPrefixed.scalar(Platform::writeLocale, Platform::readLocale);
+            case Tag.BITS ->
+                LengthPrefixed.<BitSet>scalar((value, out) -> out.write(value.toByteArray()), Platform::readBits);
+            case Tag.ENTRY ->
+                new LengthPrefixed<Map.Entry<?, ?>>(
+                        (value, out) -> {
+                            out.writePart(value.getKey());
+                            out.writePart(value.getValue());
+                        },
+                        in -> entryOf(in.readPart(), in.readPart()));
+            case Tag.OPTIONAL_INT ->
+                LengthPrefixed.<OptionalInt>scalar(
+                        (value, out) -> value.ifPresent(out::writeZigzag),
+                        in -> in.remaining() == 0 ? OptionalInt.empty() : OptionalInt.of(in.readInteger()));
+            case Tag.OPTIONAL_LONG ->
+                LengthPrefixed.<OptionalLong>scalar(
+                        (value, out) -> value.ifPresent(out::writeZigzag),
+                        in -> in.remaining() == 0 ? OptionalLong.empty() : OptionalLong.of(in.readZigzag()));
+            case Tag.OPTIONAL_DOUBLE ->
+                LengthPrefixed.<OptionalDouble>scalar(
+                        (value, out) -> value.ifPresent(number -> out.writeFixed(Double.doubleToLongBits(number), 8)),
+                        in -> in.remaining() == 0
+                                ? OptionalDouble.empty()
+                                : OptionalDouble.of(Double.longBitsToDouble(in.readFixed(8))));
+            default -> null;
+        };
+    }
 
     /* Equal URIs may differ in upper and lower case. Where URIs are compared, they are written in one normalised spelling. */
     private static void writeUri(URI value, ValueWriter out) {

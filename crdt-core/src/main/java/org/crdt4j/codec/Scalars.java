@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.LimitExceededException;
+import org.jspecify.annotations.Nullable;
 
 /** Values without parts that need no registration. Strings are in {@link Text}. */
 final class Scalars {
@@ -59,39 +60,6 @@ final class Scalars {
         }
     }
 
-    static final Map<Integer, ValueFormat<?>> FORMATS = Map.ofEntries(
-            entry(Tag.FALSE, new Constant<>(false)),
-            entry(Tag.TRUE, new Constant<>(true)),
-            entry(Tag.BYTE, new Scalar<Byte>((value, out) -> out.write(value), in -> (byte) in.read())),
-            entry(Tag.SHORT, new Scalar<Short>((value, out) -> out.writeZigzag(value), in ->
-                    (short) inRange(in.readZigzag(), Short.MIN_VALUE, Short.MAX_VALUE))),
-            entry(Tag.INTEGER, new Scalar<Integer>((value, out) -> out.writeZigzag(value), in -> in.readInteger())),
-            entry(Tag.LONG, new Scalar<Long>((value, out) -> out.writeZigzag(value), ByteReader::readZigzag)),
-            entry(
-                    Tag.FLOAT,
-                    new Scalar<Float>(
-                            (value, out) -> out.writeFixed(Float.floatToIntBits(value), 4),
-                            in -> Float.intBitsToFloat((int) in.readFixed(4)))),
-            entry(
-                    Tag.DOUBLE,
-                    new Scalar<Double>(
-                            (value, out) -> out.writeFixed(Double.doubleToLongBits(value), 8),
-                            in -> Double.longBitsToDouble(in.readFixed(8)))),
-            entry(Tag.CHARACTER, new Scalar<Character>((value, out) -> out.writeFixed(value, 2), in ->
-                    (char) in.readFixed(2))),
-            entry(Tag.BIG_INTEGER, new Scalar<>(Scalars::writeBigInteger, Scalars::readBigInteger)),
-            entry(Tag.BIG_DECIMAL, new Scalar<>(Scalars::writeBigDecimal, Scalars::readBigDecimal)),
-            entry(Tag.BYTES, new Bytes()),
-            entry(Tag.INSTANT, new Scalar<>(Times::writeInstant, Times::readInstant)),
-            entry(
-                    Tag.UUID,
-                    new Scalar<UUID>(
-                            (value, out) -> {
-                                out.writeFixed(value.getMostSignificantBits(), 8);
-                                out.writeFixed(value.getLeastSignificantBits(), 8);
-                            },
-                            in -> new UUID(in.readFixed(8), in.readFixed(8)))));
-
     static final Map<Class<?>, Integer> TAGS = Map.ofEntries(
             entry(Byte.class, Tag.BYTE),
             entry(Short.class, Tag.SHORT),
@@ -107,6 +75,42 @@ final class Scalars {
             entry(UUID.class, Tag.UUID));
 
     private Scalars() {}
+
+    /** Returns the format of a tag, or null if its values are of another kind. */
+    static @Nullable ValueFormat<?> formatOf(int tag) {
+        return switch (tag) {
+            case Tag.FALSE -> new Constant<>(false);
+            case Tag.TRUE -> new Constant<>(true);
+            case Tag.BYTE -> new Scalar<Byte>((value, out) -> out.write(value), in -> (byte) in.read());
+            case Tag.SHORT ->
+                new Scalar<Short>((value, out) -> out.writeZigzag(value), in ->
+                        (short) inRange(in.readZigzag(), Short.MIN_VALUE, Short.MAX_VALUE));
+            case Tag.INTEGER -> new Scalar<Integer>((value, out) -> out.writeZigzag(value), in -> in.readInteger());
+            case Tag.LONG -> new Scalar<Long>((value, out) -> out.writeZigzag(value), ByteReader::readZigzag);
+            case Tag.FLOAT ->
+                new Scalar<Float>(
+                        (value, out) -> out.writeFixed(Float.floatToIntBits(value), 4),
+                        in -> Float.intBitsToFloat((int) in.readFixed(4)));
+            case Tag.DOUBLE ->
+                new Scalar<Double>(
+                        (value, out) -> out.writeFixed(Double.doubleToLongBits(value), 8),
+                        in -> Double.longBitsToDouble(in.readFixed(8)));
+            case Tag.CHARACTER ->
+                new Scalar<Character>((value, out) -> out.writeFixed(value, 2), in -> (char) in.readFixed(2));
+            case Tag.BIG_INTEGER -> new Scalar<>(Scalars::writeBigInteger, Scalars::readBigInteger);
+            case Tag.BIG_DECIMAL -> new Scalar<>(Scalars::writeBigDecimal, Scalars::readBigDecimal);
+            case Tag.BYTES -> new Bytes();
+            case Tag.INSTANT -> new Scalar<>(Times::writeInstant, Times::readInstant);
+            case Tag.UUID ->
+                new Scalar<UUID>(
+                        (value, out) -> {
+                            out.writeFixed(value.getMostSignificantBits(), 8);
+                            out.writeFixed(value.getLeastSignificantBits(), 8);
+                        },
+                        in -> new UUID(in.readFixed(8), in.readFixed(8)));
+            default -> null;
+        };
+    }
 
     private static long inRange(long number, long low, long high) {
         if (number < low || number > high) {

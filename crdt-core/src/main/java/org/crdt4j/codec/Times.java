@@ -23,90 +23,12 @@ import java.time.ZonedDateTime;
 import java.util.Map;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.jspecify.annotations.Nullable;
 
 /** The values of {@code java.time}, except {@link Instant}, which is in {@link Scalars}. */
 final class Times {
 
     private static final int NANOS_OF_SECOND = 1_000_000_000;
-
-    static final Map<Integer, ValueFormat<?>> FORMATS = Map.ofEntries(
-            entry(
-                    Tag.LOCAL_DATE,
-                    LengthPrefixed.<LocalDate>scalar(
-                            (value, out) -> out.writeZigzag(value.toEpochDay()),
-                            in -> LocalDate.ofEpochDay(in.readZigzag()))),
-            entry(Tag.LOCAL_TIME, LengthPrefixed.scalar(Times::writeTime, Times::readTime)),
-            entry(
-                    Tag.LOCAL_DATE_TIME,
-                    LengthPrefixed.<LocalDateTime>scalar(
-                            (value, out) -> writeInstant(value.toInstant(ZoneOffset.UTC), out),
-                            in -> LocalDateTime.ofInstant(readInstant(in), ZoneOffset.UTC))),
-            entry(
-                    Tag.OFFSET_TIME,
-                    LengthPrefixed.<OffsetTime>scalar(
-                            (value, out) -> {
-                                writeTime(value.toLocalTime(), out);
-                                writeOffset(value.getOffset(), out);
-                            },
-                            in -> OffsetTime.of(readTime(in), readOffset(in)))),
-            entry(
-                    Tag.OFFSET_DATE_TIME,
-                    LengthPrefixed.<OffsetDateTime>scalar(
-                            (value, out) -> {
-                                writeInstant(value.toInstant(), out);
-                                writeOffset(value.getOffset(), out);
-                            },
-                            in -> OffsetDateTime.ofInstant(readInstant(in), readOffset(in)))),
-            entry(Tag.ZONED_DATE_TIME, new LengthPrefixed<>(Times::writeZoned, Times::readZoned)),
-            entry(
-                    Tag.DURATION,
-                    LengthPrefixed.<Duration>scalar(
-                            (value, out) -> {
-                                out.writeZigzag(value.getSeconds());
-                                out.writeVarint(value.getNano());
-                            },
-                            in -> Duration.ofSeconds(in.readZigzag(), in.readCount(NANOS_OF_SECOND - 1)))),
-            entry(
-                    Tag.PERIOD,
-                    LengthPrefixed.<Period>scalar(
-                            (value, out) -> {
-                                out.writeZigzag(value.getYears());
-                                out.writeZigzag(value.getMonths());
-                                out.writeZigzag(value.getDays());
-                            },
-                            in -> Period.of(in.readInteger(), in.readInteger(), in.readInteger()))),
-            entry(
-                    Tag.YEAR,
-                    LengthPrefixed.<Year>scalar(
-                            (value, out) -> out.writeZigzag(value.getValue()), in -> Year.of(in.readInteger()))),
-            entry(
-                    Tag.YEAR_MONTH,
-                    LengthPrefixed.<YearMonth>scalar(
-                            (value, out) -> {
-                                out.writeZigzag(value.getYear());
-                                out.write(value.getMonthValue());
-                            },
-                            in -> YearMonth.of(in.readInteger(), in.read()))),
-            entry(
-                    Tag.MONTH_DAY,
-                    LengthPrefixed.<MonthDay>scalar(
-                            (value, out) -> {
-                                out.write(value.getMonthValue());
-                                out.write(value.getDayOfMonth());
-                            },
-                            in -> MonthDay.of(in.read(), in.read()))),
-            entry(
-                    Tag.MONTH,
-                    LengthPrefixed.<Month>scalar(
-                            (value, out) -> out.write(value.getValue()), in -> Month.of(in.read()))),
-            entry(
-                    Tag.DAY_OF_WEEK,
-                    LengthPrefixed.<DayOfWeek>scalar(
-                            (value, out) -> out.write(value.getValue()), in -> DayOfWeek.of(in.read()))),
-            entry(Tag.ZONE_OFFSET, LengthPrefixed.scalar(Times::writeOffset, Times::readOffset)),
-            entry(
-                    Tag.ZONE_REGION,
-                    LengthPrefixed.<ZoneId>scalar((value, out) -> Text.write(value.getId(), out), Times::readRegion)));
 
     static final Map<Class<?>, Integer> TAGS = Map.ofEntries(
             entry(LocalDate.class, Tag.LOCAL_DATE),
@@ -127,6 +49,60 @@ final class Times {
 
     private Times() {}
 
+    /** Returns the format of a tag, or null if its values are of another kind. */
+    static @Nullable ValueFormat<?> formatOf(int tag) {
+        return switch (tag) {
+            case Tag.LOCAL_DATE ->
+                LengthPrefixed.<LocalDate>scalar(
+                        (value, out) -> out.writeZigzag(value.toEpochDay()),
+                        in -> LocalDate.ofEpochDay(in.readZigzag()));
+            case Tag.LOCAL_TIME -> LengthPrefixed.scalar(Times::writeTime, Times::readTime);
+            case Tag.LOCAL_DATE_TIME ->
+                LengthPrefixed.<LocalDateTime>scalar(
+                        (value, out) -> writeInstant(value.toInstant(ZoneOffset.UTC), out),
+                        in -> LocalDateTime.ofInstant(readInstant(in), ZoneOffset.UTC));
+            case Tag.OFFSET_TIME ->
+                LengthPrefixed.scalar(Times::writeOffsetTime, in -> OffsetTime.of(readTime(in), readOffset(in)));
+            case Tag.OFFSET_DATE_TIME ->
+                LengthPrefixed.scalar(
+                        Times::writeOffsetDateTime, in -> OffsetDateTime.ofInstant(readInstant(in), readOffset(in)));
+            case Tag.ZONED_DATE_TIME -> new LengthPrefixed<>(Times::writeZoned, Times::readZoned);
+            case Tag.DURATION ->
+                LengthPrefixed.scalar(
+                        Times::writeDuration,
+                        in -> Duration.ofSeconds(in.readZigzag(), in.readCount(NANOS_OF_SECOND - 1)));
+            case Tag.PERIOD ->
+                LengthPrefixed.scalar(
+                        Times::writePeriod, in -> Period.of(in.readInteger(), in.readInteger(), in.readInteger()));
+            case Tag.YEAR ->
+                LengthPrefixed.<Year>scalar(
+                        (value, out) -> out.writeZigzag(value.getValue()), in -> Year.of(in.readInteger()));
+            case Tag.YEAR_MONTH ->
+                LengthPrefixed.<YearMonth>scalar(
+                        (value, out) -> {
+                            out.writeZigzag(value.getYear());
+                            out.write(value.getMonthValue());
+                        },
+                        in -> YearMonth.of(in.readInteger(), in.read()));
+            case Tag.MONTH_DAY ->
+                LengthPrefixed.<MonthDay>scalar(
+                        (value, out) -> {
+                            out.write(value.getMonthValue());
+                            out.write(value.getDayOfMonth());
+                        },
+                        in -> MonthDay.of(in.read(), in.read()));
+            case Tag.MONTH ->
+                LengthPrefixed.<Month>scalar((value, out) -> out.write(value.getValue()), in -> Month.of(in.read()));
+            case Tag.DAY_OF_WEEK ->
+                LengthPrefixed.<DayOfWeek>scalar(
+                        (value, out) -> out.write(value.getValue()), in -> DayOfWeek.of(in.read()));
+            case Tag.ZONE_OFFSET -> LengthPrefixed.scalar(Times::writeOffset, Times::readOffset);
+            case Tag.ZONE_REGION ->
+                LengthPrefixed.<ZoneId>scalar((value, out) -> Text.write(value.getId(), out), Times::readRegion);
+            default -> null;
+        };
+    }
+
     static void writeInstant(Instant value, ByteWriter out) {
         out.writeZigzag(value.getEpochSecond());
         out.writeVarint(value.getNano());
@@ -140,6 +116,27 @@ final class Times {
         } catch (DateTimeException beyond) {
             throw WireInput.corrupt("an instant beyond all time");
         }
+    }
+
+    private static void writeOffsetTime(OffsetTime value, ByteWriter out) {
+        writeTime(value.toLocalTime(), out);
+        writeOffset(value.getOffset(), out);
+    }
+
+    private static void writeOffsetDateTime(OffsetDateTime value, ByteWriter out) {
+        writeInstant(value.toInstant(), out);
+        writeOffset(value.getOffset(), out);
+    }
+
+    private static void writeDuration(Duration value, ByteWriter out) {
+        out.writeZigzag(value.getSeconds());
+        out.writeVarint(value.getNano());
+    }
+
+    private static void writePeriod(Period value, ByteWriter out) {
+        out.writeZigzag(value.getYears());
+        out.writeZigzag(value.getMonths());
+        out.writeZigzag(value.getDays());
     }
 
     private static void writeTime(LocalTime value, ByteWriter out) {

@@ -71,7 +71,12 @@ public final class PrintableText {
      * @return whether it has no control characters
      */
     public static boolean isPrintable(String text) {
-        return text.chars().noneMatch(PrintableText::isControl);
+        for (int index = 0; index < text.length(); index++) {
+            if (isControl(text.charAt(index))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean isControl(int unit) {

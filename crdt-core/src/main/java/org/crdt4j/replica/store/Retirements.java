@@ -82,8 +82,10 @@ public final class Retirements {
         }
     }
 
-    private static final Comparator<Retirement> BY_AUTHOR =
-            Comparator.comparing(Retirement::by).thenComparingLong(Retirement::event);
+    private static final Comparator<Retirement> BY_AUTHOR = (one, other) -> {
+        int order = one.by().compareTo(other.by());
+        return order != 0 ? order : Long.compare(one.event(), other.event());
+    };
 
     private RetirementTable table = RetirementTable.EMPTY;
 

@@ -12,11 +12,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.crdt4j.counter.CounterMap;
+import org.crdt4j.counter.PnCounter;
+import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Restorable;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.document.FieldName;
+import org.crdt4j.flag.DisableWinsFlag;
+import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.map.MultiMap;
@@ -25,6 +29,9 @@ import org.crdt4j.op.OperationObject;
 import org.crdt4j.platform.Exact;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.set.AddWinsSet;
+import org.crdt4j.set.LastWriterWinsSet;
+import org.crdt4j.set.RemoveWinsSet;
 
 /** Takes an object back to an earlier value by its own mutators. Changes only what differs, so concurrent changes of the rest stay. */
 public final class Restoring {
@@ -82,15 +89,43 @@ public final class Restoring {
                         && !DocumentInternals.hasRemaindersOf(document, (Document) earlier));
     }
 
-    static long distance(BigInteger from, BigInteger to) {
+    static void counter(PnCounter counter, PnCounter earlier) {
+        counter.increment(distance(counter.bigValue(), earlier.bigValue()));
+    }
+
+    static void counter(ResettableCounter counter, ResettableCounter earlier) {
+        counter.increment(distance(counter.bigValue(), earlier.bigValue()));
+    }
+
+    static void flag(EnableWinsFlag flag, EnableWinsFlag earlier) {
+        choose(earlier.isEnabled(), flag::enable, flag::disable);
+    }
+
+    static void flag(DisableWinsFlag flag, DisableWinsFlag earlier) {
+        choose(earlier.isEnabled(), flag::enable, flag::disable);
+    }
+
+    static void set(AddWinsSet<Object> set, AddWinsSet<Object> earlier) {
+        elements(set.value(), earlier.value(), set::add, set::remove);
+    }
+
+    static void set(RemoveWinsSet<Object> set, RemoveWinsSet<Object> earlier) {
+        elements(set.value(), earlier.value(), set::add, set::remove);
+    }
+
+    static void set(LastWriterWinsSet<Object> set, LastWriterWinsSet<Object> earlier) {
+        elements(set.value(), earlier.value(), set::add, set::remove);
+    }
+
+    private static long distance(BigInteger from, BigInteger to) {
         return Exact.toLong(to.subtract(from));
     }
 
-    static void choose(boolean isFirst, Runnable first, Runnable second) {
+    private static void choose(boolean isFirst, Runnable first, Runnable second) {
         (isFirst ? first : second).run();
     }
 
-    static <E> void elements(Set<E> now, Set<E> then, Consumer<E> add, Consumer<E> remove) {
+    private static <E> void elements(Set<E> now, Set<E> then, Consumer<E> add, Consumer<E> remove) {
         lacking(then, now).forEach(remove);
         lacking(now, then).forEach(add);
     }
