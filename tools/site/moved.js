@@ -5,6 +5,14 @@ import { write } from './files.js';
 
 // The headings of a moved page keep their anchors. An address without an anchor leads to the one named here.
 export const MOVED = {
+  'docs/internals/design/deadlines.html': 'docs/extensions/internals/design/spaces.html#deadlines',
+  'docs/internals/design/identity.html': 'docs/internals/design/replica.html#replica-ids',
+  'docs/internals/design/integrations.html': 'docs/extensions/internals/design/integrations.html#design-of-the-integrations',
+  'docs/internals/design/storage.html': 'docs/internals/design/replica.html#storage',
+  'docs/internals/design/trees.html': 'docs/internals/design/types.html#trees',
+  'docs/internals/design/unsent-queue.html': 'docs/extensions/internals/design/devices.html#the-unsent-queue',
+  'docs/internals/design/upload-rules.html': 'docs/extensions/internals/design/devices.html#rules-for-uploads',
+  'docs/internals/mechanisms.html': 'docs/internals/design/replica.html#design-of-the-replica',
   'docs/operate/regular-calls.html': 'docs/operate/production.html#calls-to-make-regularly',
   'docs/operate/upgrade.html': 'docs/reference/compatibility.html#upgrading',
   'docs/reference/configuration.html': 'docs/reference/limits.html#configuration-and-limits',
@@ -29,9 +37,6 @@ export const MOVED_SECTIONS = {
   },
   'docs/guide/replica-ids.html': {
     'operation-based-objects': 'docs/guide/operations.html#without-a-replica',
-  },
-  'docs/internals/design/deadlines.html': {
-    'forgetting-and-the-time-to-live': 'docs/guide/expiry.html#time-to-live',
   },
   'docs/extensions/devices/limits.html': {
     'downloads': 'docs/extensions/devices/limits.html#limits',
@@ -58,9 +63,6 @@ export const MOVED_SECTIONS = {
     'backups-and-lost-data': 'examples/checkout.html#backups-and-lost-data',
     'while-a-node-is-away': 'examples/checkout.html#while-a-node-is-away',
     'outages-and-bad-messages': 'examples/checkout.html#outages-and-bad-messages',
-  },
-  'docs/internals/mechanisms.html': {
-    'four-hard-mechanisms': 'docs/internals/mechanisms.html#hard-mechanisms',
   },
   'docs/operate/production.html': {
     'a-clock-that-is-behind': 'docs/operate/clocks.html#clocks',

@@ -21,8 +21,8 @@ final class LinksTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
     private static final Pattern FOR_USERS = Pattern.compile(
-            "README\\.md|docs/((tutorial|eventual).*\\.md|(types|guide|operate|extensions|reference)/.*)");
-    private static final String DESIGN = "/docs/internals/design";
+            "README\\.md|docs/((tutorial|eventual).*\\.md|(types|guide|operate|extensions|reference)/(?!internals/).*)");
+    private static final String DESIGN = "/internals/design/";
 
     /* Allows annotations such as @SpringBootTest, and links to the source of an example. */
     private static final Pattern TEST_CLASS = Pattern.compile("(?<![@/\\w])[A-Z]\\w*Test\\b");
@@ -82,7 +82,7 @@ final class LinksTest {
             [why](../internals/design/types.md) and `SetTest`, but not
             [how](../internals/gossip.md), [an example](../../EditorTest.java) or `@SpringBootTest`
             """;
-        for (String folder : List.of("guide", "internals")) {
+        for (String folder : List.of("guide", "internals", "extensions/internals")) {
             Path pages = Files.createDirectories(directory.resolve("docs").resolve(folder));
             Files.writeString(pages.resolve("page.md"), text);
         }
@@ -97,7 +97,7 @@ final class LinksTest {
             if (FOR_USERS.matcher(page.name()).matches() || page.name().equals(MarkdownPage.OLDER_RELEASES)) {
                 URI place = URI.create("/" + page.name());
                 page.links().stream()
-                        .filter(link -> place.resolve(link).toString().startsWith(DESIGN))
+                        .filter(link -> place.resolve(link).toString().contains(DESIGN))
                         .forEach(link -> found.add(page.name() + " links to " + link));
                 TEST_CLASS
                         .matcher(Files.readString(repository.resolve(page.name())))
