@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An IDE gives a source folder to only one module. CONTRIBUTING.md explains the exceptions. */
+/** An IDE gives a source folder to only one module. docs/internals/testing.md explains the exceptions. */
 @Tag("slow")
 final class SourceFoldersTest {
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored form of one class of summaries: a list of values that every codec knows, which begins with the number of
- * the layout. docs/internals/design/events.md lists the numbers.
+ * the layout. docs/internals/wire-format.md lists the numbers.
  *
  * @param variant the number of a second form, for the summaries that the first cannot hold
  */

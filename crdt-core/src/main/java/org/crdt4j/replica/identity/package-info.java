@@ -32,7 +32,7 @@
  *   <li>A replica that changes its identity keeps all its data.
  *   <li>Neither a retirement nor a handover needs a vote: each is an ordinary event on an {@code InternalSet}.
  * </ul>
- * <p>The reasons for the design are in docs/internals/design/identity.md.
+ * <p>The reasons for the design are in docs/internals/design/replica.md.
  */
 @NullMarked
 package org.crdt4j.replica.identity;

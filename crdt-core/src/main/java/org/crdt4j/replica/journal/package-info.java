@@ -20,7 +20,7 @@
  *   <li>Until a snapshot is complete, the previous one and all records remain valid.
  *   <li>After a failure of the storage, or an update that could not be completed, the replica stops: its memory has changes that a restart would lose.
  * </ul>
- * <p>The reasons for the design are in docs/internals/design/storage.md.
+ * <p>The reasons for the design are in docs/internals/design/replica.md.
  */
 @NullMarked
 package org.crdt4j.replica.journal;
