@@ -74,11 +74,6 @@ final class CommandHelp {
           --serve                  run until SIGTERM without reading input
         """;
 
-    private static final String DOCUMENTS = """
-          --jdbc URL        the database of the server: jdbc:sqlite:FILE (default: editors.db) or jdbc:postgresql://HOST/DATABASE?user=...
-          --keep-deleted    keep deleted content for good, like gc: false, for the snapshots of browsers
-        """;
-
     private static final Map<String, String> TEXTS = Map.ofEntries(
             Map.entry("demo", """
                   NAME              the example (default: warehouse):
@@ -132,36 +127,6 @@ final class CommandHelp {
                   --name NAME              name of the page's replica in the cluster
                 """ + NODE + """
                 Without --seeds it shows a sample cluster of three replicas.
-                """),
-            Map.entry("serve", DOCUMENTS + """
-                  --port PORT       default: 1234
-                  --host HOST       address to listen on (default: 127.0.0.1); any other than loopback needs --access
-                  --origins LIST    pages that may connect besides those on localhost, such as https://app.example.com, with commas
-                  --access URL      ask your application who may open a document
-                  --secret-file FILE      has the secret that signs webhooks and opens the HTTP routes (default: the variable CRDT_SECRET)
-                  --first-content URL     ask your application for the content of a new document
-                  --changed URL           send your application each document that has changed and then been quiet
-                  --quiet SECONDS         how long it has to be quiet (default: 2)
-                  --longest-wait SECONDS  when a document that keeps changing is sent (default: 10)
-                  --max-document SIZE     up to which size editors can fill a document (default: 16M, at most 48M)
-                  --max-document-heap SIZE  the heap for one document with an update (default: a quarter of the maximum)
-                  --max-awareness SIZE    how much awareness a connection may keep in a document (default: 60000)
-                  --max-per-socket COUNT  how many documents Hocuspocus may open on one socket (default: 100)
-                  --memory SIZE           the heap for all open documents (default: a quarter of the maximum)
-                It runs until SIGTERM or Ctrl-C. docs/extensions/yjs/serve.md has the requests and the answers.
-                """),
-            Map.entry("import", """
-                  --from URL|DIR    a database of Hocuspocus, as jdbc:sqlite:FILE or jdbc:postgresql://..., or a folder of updates
-                  --table NAME      the table or view with the columns name and data (default: documents)
-                """ + DOCUMENTS + """
-                  --max-document SIZE, --max-document-heap SIZE  the limits of the server, to name documents that are too large to edit
-                It can be repeated, also while the server runs. The exit code is 1 if a document is refused.
-                """),
-            Map.entry("export", """
-                  --to URL|DIR      a database for a table like that of Hocuspocus, as jdbc:sqlite:FILE or jdbc:postgresql://..., or an empty folder
-                  --table NAME      the table to create, with the columns name and data (default: documents)
-                  --jdbc URL        the database of the server: jdbc:sqlite:FILE (default: editors.db) or jdbc:postgresql://HOST/DATABASE?user=...
-                The server may be running. The exit code is 1 if a document is refused.
                 """),
             Map.entry("repair", """
                   DIR               data directory of a node (--dir) or of DurableStorage; stop the node first

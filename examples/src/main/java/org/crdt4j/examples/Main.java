@@ -7,9 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import org.crdt4j.examples.inspect.InspectCommand;
 import org.crdt4j.examples.maelstrom.MaelstromCommand;
-import org.crdt4j.examples.serve.ExportCommand;
-import org.crdt4j.examples.serve.ImportCommand;
-import org.crdt4j.examples.serve.ServeCommand;
 import org.crdt4j.examples.shell.NodeCommand;
 
 /** The {@code crdt} command line. */
@@ -42,19 +39,9 @@ public final class Main {
                     InspectCommand.USAGE,
                     "a page about a cluster",
                     InspectCommand::run),
-            new Command("serve", "editors [...]", ServeCommand.USAGE, "a server for Yjs editors", ServeCommand::run),
-            new Command(
-                    "import",
-                    "editors --from URL|DIR [...]",
-                    ImportCommand.USAGE,
-                    "bring in the documents of another Yjs server",
-                    ImportCommand::run),
-            new Command(
-                    "export",
-                    "editors --to URL|DIR [...]",
-                    ExportCommand.USAGE,
-                    "write the documents for another Yjs server",
-                    ExportCommand::run),
+            ofExtensions("serve", "editors [...]", "a server for Yjs editors"),
+            ofExtensions("import", "editors --from URL|DIR [...]", "bring in the documents of another Yjs server"),
+            ofExtensions("export", "editors --to URL|DIR [...]", "write the documents for another Yjs server"),
             new Command("repair", "DIR", "recover the intact part of a damaged storage", RepairCommand::run),
             new Command("maelstrom", "WORKLOAD", "a node for the test workbench Maelstrom", MaelstromCommand::run),
             new Command("bench", "[--quick] [...]", "run the benchmarks; see crdt bench --help", Main::bench));
@@ -67,10 +54,14 @@ public final class Main {
      * @param arguments the command and its options
      */
     public static void main(String[] arguments) {
+        exitAfter(Main::run, arguments);
+    }
+
+    static void exitAfter(Action program, String[] arguments) {
         System.getProperties().putIfAbsent(LOG_FORMAT, "%1$tF %1$tT %4$s %5$s%6$s%n"); // one line instead of two
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-        System.exit(run(List.of(arguments), out, err));
+        System.exit(program.run(List.of(arguments), out, err));
     }
 
     static int run(List<String> arguments, PrintStream out, PrintStream err) {
@@ -95,6 +86,17 @@ public final class Main {
         }
         err.println("crdt: no command " + name);
         printUsage(err);
+        return EXIT_USAGE;
+    }
+
+    /** Lists a command that only the archive of the extensions can run. */
+    private static Command ofExtensions(String name, String options, String purpose) {
+        return new Command(name, options, purpose, (_, _, err) -> needsExtensions(name, err));
+    }
+
+    static int needsExtensions(String command, PrintStream err) {
+        err.println("crdt: " + command + " needs the extensions. Run it with the crdt script, or build"
+                + " extensions/examples and run its crdt.jar");
         return EXIT_USAGE;
     }
 

@@ -97,8 +97,6 @@ final class MainTest {
                 "conformance",
                 "node",
                 "inspect",
-                "serve",
-                "export",
                 "repair",
                 "maelstrom"
             })
@@ -106,6 +104,10 @@ final class MainTest {
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.add("--help");
         String text = help(words.toArray(new String[0])).replace(System.lineSeparator(), "\n");
+        assertExplainsItsOptions(command, text);
+    }
+
+    static void assertExplainsItsOptions(String command, String text) {
         String usage = text.lines().findFirst().orElseThrow();
         assertTrue(usage.startsWith("usage: crdt " + command + " "), usage);
         String details = text.substring(text.indexOf("\n\n"));
@@ -129,6 +131,13 @@ final class MainTest {
         assertTrue(lines(out).stream().anyMatch(line -> line.contains("bench [--quick]")));
         assertEquals(2, run("bench", "--quick"));
         assertEquals(List.of("crdt: bench runs from the crdt script in a copy of the repository only"), lines(err));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"serve", "import", "export", "demo editor"})
+    void commandOfTheExtensions_saysWhereItRuns(String command) {
+        assertEquals(2, run(command.split(" ")));
+        assertTrue(lines(err).getFirst().startsWith("crdt: " + command + " needs the extensions"), err::toString);
     }
 
     @Test

@@ -37,7 +37,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.crdt4j.examples.Main;
+import org.crdt4j.examples.ExtensionsMain;
 import org.crdt4j.examples.console.Options;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.testing.Await;
@@ -85,7 +85,7 @@ final class ServeCommandTest {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> words =
                 new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
-        words.addAll(List.of(Main.class.getName(), "serve", "editors", "--port=0"));
+        words.addAll(List.of(ExtensionsMain.class.getName(), "serve", "editors", "--port=0"));
         words.addAll(List.of(options));
         ProcessBuilder command =
                 new ProcessBuilder(words).redirectError(folder.resolve("log").toFile());

@@ -16,7 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.crdt4j.browser.Chromium;
-import org.crdt4j.examples.Main;
+import org.crdt4j.examples.ExtensionsMain;
 import org.crdt4j.examples.snippets.PageBundles;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.spaces.Spaces;
@@ -188,7 +188,7 @@ final class TiptapInBrowserTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Main.class.getName(),
+                ExtensionsMain.class.getName(),
                 "serve",
                 "editors",
                 "--jdbc=" + database(),
