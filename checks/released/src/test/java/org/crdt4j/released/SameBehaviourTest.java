@@ -2,74 +2,18 @@
 package org.crdt4j.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** A program prints the same on the jars of the last release and on today's classes, unless {@code differences.txt} gives the reason. */
-@Tag("slow")
-final class SameBehaviourTest {
-    @TempDir
-    Path directory;
-
-    /** One program of some {@link Stories}. */
-    record Program(String name, Class<? extends Stories> stories, Supplier<Stories> today) {
-        @Override
-        public String toString() {
-            return name;
-        }
-    }
-
-    static List<Program> programs() {
-        List<Program> programs = new ArrayList<>();
-        add(programs, CollectionStories::new);
-        add(programs, TextStories::new);
-        add(programs, SpaceStories::new);
-        add(programs, RecordStories::new);
-        add(programs, BytesStories::new);
-        return programs;
-    }
-
-    private static void add(List<Program> programs, Supplier<Stories> today) {
-        Stories stories = today.get();
-        for (String name : new TreeSet<>(stories.programs(Path.of("")).keySet())) {
-            programs.add(new Program(name, stories.getClass(), today));
-        }
-    }
-
-    @ParameterizedTest
-    @MethodSource("programs")
-    void program_printsWhatItPrintedOnTheLastRelease(Program program) throws IOException {
-        Map<String, ListedDifferences.Line> differences = ListedDifferences.ofResults();
-        Supplier<Stories> old = () -> ReleasedVersion.last().start(Stories.class, program.stories);
-        Map<String, String> released = run(program.name, old, old);
-        Map<String, String> today = run(program.name, program.today, program.today);
-
-        assertEquals(released.keySet(), today.keySet());
-        released.forEach((output, value) -> {
-            ListedDifferences.Line listed = differences.get(output);
-            if (listed == null) {
-                assertEquals(value, today.get(output), output);
-            } else {
-                assertEquals(listed.columns().get(1), today.get(output), output);
-                assertNotEquals(value, today.get(output), () -> output + " is listed, but does not differ");
-            }
-        });
+/** The programs that use only the library. */
+final class SameBehaviourTest extends SameBehaviour {
+    @Override
+    List<Supplier<Stories>> stories() {
+        return List.of(CollectionStories::new, TextStories::new, RecordStories::new, BytesStories::new);
     }
 
     @ParameterizedTest
@@ -78,34 +22,5 @@ final class SameBehaviourTest {
         String name = "late put into a stored map";
         Supplier<Stories> old = () -> release.start(Stories.class, CollectionStories.class);
         assertEquals(Map.of(name, "20 {}"), run(name, old, CollectionStories::new));
-    }
-
-    @Test
-    void eachListedDifference_isOfAProgram() throws IOException {
-        List<String> names = Stream.concat(
-                        programs().stream().map(Program::name),
-                        Stream.of(RecordHistoriesTest.PROGRAM, RandomCallsTest.PROGRAM))
-                .toList();
-        ListedDifferences.ofResults()
-                .keySet()
-                .forEach(output -> assertTrue(names.contains(output.split(": ", -1)[0]), output));
-    }
-
-    /** Returns what a program prints. An output with several lines has one for each object, which is listed as {@code program: object}. */
-    private Map<String, String> run(String name, Supplier<Stories> storing, Supplier<Stories> running)
-            throws IOException {
-        Path stored = Files.createTempDirectory(directory, "stored");
-        storing.get().store(stored);
-        List<String> lines =
-                running.get().programs(stored).get(name).get().lines().toList();
-        if (lines.size() == 1) {
-            return Map.of(name, lines.get(0));
-        }
-        Map<String, String> outputs = new TreeMap<>();
-        for (String line : lines) {
-            String[] objectAndValue = line.split(" ?= ?", 2);
-            outputs.put(name + ": " + objectAndValue[0], objectAndValue[1]);
-        }
-        return outputs;
     }
 }

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,14 +20,22 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Data stored with a released version must open without loss. {@link StoringProgram} wrote the directories and the expected texts with the
  * released jars; never change either. If this test fails, users lose data.
  */
-final class StoredDirectoriesTest {
+class StoredDirectoriesTest {
     private final StoringProgram program =
-            new StoringProgram(Stream.of(CollectionWorkload.class, SequenceWorkload.class, YjsWorkload.class)
-                    .map(Class::getName)
-                    .toList());
+            new StoringProgram(workloads().stream().map(Class::getName).toList());
 
     @TempDir
     Path directory;
+
+    /** Returns the workloads whose objects are opened. */
+    List<Class<? extends Workload>> workloads() {
+        return List.of(CollectionWorkload.class, SequenceWorkload.class);
+    }
+
+    /** Returns the names of the stored objects that none of these workloads opens. */
+    Set<String> unopened() {
+        return Set.of("yjs");
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -169,8 +177,8 @@ final class StoredDirectoriesTest {
         Map<String, String> values = program.values(replica);
         try (InputStream text = Recordings.open(printed)) {
             for (String line : new String(text.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1)) {
-                if (!line.isEmpty()) {
-                    String[] nameAndValue = line.split(" = ", 2);
+                String[] nameAndValue = line.split(" = ", 2);
+                if (!line.isEmpty() && !unopened().contains(nameAndValue[0])) {
                     assertEquals(nameAndValue[1], values.get(nameAndValue[0]), nameAndValue[0] + ", " + when);
                 }
             }

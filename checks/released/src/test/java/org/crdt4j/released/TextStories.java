@@ -5,13 +5,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.function.Supplier;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.sequence.Cursor;
 
-/** Programs with texts, lists and Yjs documents. */
+/** Programs with texts and lists. */
 public final class TextStories implements Stories {
     private static final Duration A_WHILE = Duration.ofMinutes(15);
 
@@ -28,7 +27,6 @@ public final class TextStories implements Stories {
                 "late insertion into deleted text", this::lateInsertionIntoDeletedText,
                 "late mark", this::lateMark,
                 "move beside a removal", this::moveBesideARemoval,
-                "Yjs edits in turns", this::yjsEditsInTurns,
                 "random texts and lists", () -> RandomStory.play(SequenceWorkload.class, Duration.ofMinutes(1)),
                 "random texts and lists, 40 days away",
                         () -> RandomStory.play(SequenceWorkload.class, Duration.ofDays(40)));
@@ -102,25 +100,6 @@ public final class TextStories implements Stories {
         cluster.pass(Duration.ofDays(10), ann, bob);
         cluster.pass(A_WHILE, ann, bob, cyd);
         return Subjects.text(bob.richText("page").marksAt(5));
-    }
-
-    /** Yjs orders concurrent edits by random numbers, so these are not concurrent. */
-    private String yjsEditsInTurns() {
-        Subjects subjects = new Subjects(List.of(YjsWorkload.class.getName()));
-        Replica[] editors = {
-            cluster.open(subjects.register(cluster.builder(4))), cluster.open(subjects.register(cluster.builder(5)))
-        };
-        subjects.fill(editors[0]);
-        Random random = new Random(0);
-        for (int turn = 0; turn < 6; turn++) {
-            cluster.pass(Duration.ofDays(10), editors);
-            Replica editor = editors[turn % 2];
-            for (int change = 0; change < 20; change++) {
-                subjects.change(editor, editor::update, random);
-            }
-        }
-        cluster.sync(editors);
-        return subjects.values(editors[0]).toString();
     }
 
     private String moveBesideARemoval() {

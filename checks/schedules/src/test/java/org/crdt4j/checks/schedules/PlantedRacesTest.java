@@ -72,7 +72,7 @@ class PlantedRacesTest {
     void isFound(Race race, @TempDir Path classes) throws Exception {
         plant(race, classes);
         Explorer explorer = new Explorer(false, classes);
-        Scenario scenario = explorer.scenarios().get(race.scenario);
+        Scenario scenario = explorer.scenarios("Scenarios").get(race.scenario);
 
         AssertionError found = assertThrows(AssertionError.class, () -> {
             for (int seed = 0; seed < MAX_PLANS; seed++) {

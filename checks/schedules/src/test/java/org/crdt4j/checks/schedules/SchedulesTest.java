@@ -17,6 +17,11 @@ import org.junit.jupiter.api.TestFactory;
 /** Each scenario has the right results under each schedule, and only reviewed races. {@code -Dschedules=node,await} selects scenarios. */
 class SchedulesTest {
 
+    /** Returns the simple name of the class that lists the scenarios. */
+    String list() {
+        return "Scenarios";
+    }
+
     /* These runs need large objects, and take several times as long. */
     @TestFactory
     Stream<DynamicTest> usualThresholds() throws Exception {
@@ -28,8 +33,8 @@ class SchedulesTest {
         return testsOf(new Explorer(false), 1);
     }
 
-    private static Stream<DynamicTest> testsOf(Explorer explorer, int divisor) throws Exception {
-        Map<String, Scenario> all = explorer.scenarios();
+    private Stream<DynamicTest> testsOf(Explorer explorer, int divisor) throws Exception {
+        Map<String, Scenario> all = explorer.scenarios(list());
         String chosen = System.getProperty("schedules", String.join(",", all.keySet()));
         return Stream.of(chosen.split(","))
                 .map(name -> DynamicTest.dynamicTest(name, () -> {

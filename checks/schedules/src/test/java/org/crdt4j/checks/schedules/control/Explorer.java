@@ -10,12 +10,17 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Runs scenarios under many schedules, on a copy of the library of its own. Only one explorer of a process may run at a time. */
 public final class Explorer {
 
     private static final String THRESHOLDS = "crdt4j.thresholds";
     private static final int RUNS_OF_A_PLAN = 25;
+
+    /* It is kept, since the JDK forgets the level of a logger that nothing refers to. */
+    private static final Logger LOG = Logger.getLogger("org.crdt4j");
 
     private final WatchingLoader loader;
     private final boolean hasThresholds;
@@ -28,14 +33,15 @@ public final class Explorer {
      * @param preferred folders with classes that replace those of the library
      */
     public Explorer(boolean hasThresholds, Path... preferred) {
+        LOG.setLevel(Level.WARNING);
         this.hasThresholds = hasThresholds;
         loader = new WatchingLoader(List.of(preferred));
     }
 
-    /** Returns the scenarios by name. */
+    /** Returns by name the scenarios that a class of the package {@code scenarios} lists in its method {@code all}. */
     @SuppressWarnings("unchecked") // that is the type of the method
-    public Map<String, Scenario> scenarios() throws Exception {
-        return inCopy(() -> (Map<String, Scenario>) loader.loadClass("org.crdt4j.checks.schedules.scenarios.Scenarios")
+    public Map<String, Scenario> scenarios(String list) throws Exception {
+        return inCopy(() -> (Map<String, Scenario>) loader.loadClass("org.crdt4j.checks.schedules.scenarios." + list)
                 .getMethod("all")
                 .invoke(null));
     }

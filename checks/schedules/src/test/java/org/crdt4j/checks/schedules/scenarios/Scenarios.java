@@ -3,20 +3,14 @@ package org.crdt4j.checks.schedules.scenarios;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.crdt4j.checks.schedules.control.Scenario;
 
-/** All scenarios. Their numbers of plans keep a full run within a few minutes. */
+/** The scenarios of the library. Their numbers of plans keep a full run within a few minutes. */
 public final class Scenarios {
-
-    /* It is kept, since the JDK forgets the level of a logger that nothing refers to. */
-    private static final Logger LOG = Logger.getLogger("org.crdt4j");
 
     private Scenarios() {}
 
     public static Map<String, Scenario> all() {
-        LOG.setLevel(Level.WARNING);
         Map<String, Scenario> all = new LinkedHashMap<>();
         all.put("reads", new Scenario(60, Reads::plan));
         all.put("publish", new Scenario(30, ObjectScenarios::publish));
@@ -38,9 +32,6 @@ public final class Scenarios {
         all.put("nodeJoins", new Scenario(4, NodeScenarios::joins));
         all.put("nodeStops", new Scenario(4, NodeScenarios::stops));
         all.put("replicaClosesFirst", new Scenario(4, NodeScenarios::replicaClosesFirst));
-        all.put("space", new Scenario(8, SpaceScenarios::twoProcesses));
-        all.put("spaceCloses", new Scenario(6, SpaceScenarios::closes));
-        all.put("device", new Scenario(4, SpaceScenarios::device));
         return all;
     }
 }

@@ -5,13 +5,16 @@ import static org.crdt4j.checks.schedules.control.Scenario.pick;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.crdt4j.checks.schedules.control.Scenario;
 import org.crdt4j.checks.schedules.control.Scenario.Plan;
 import org.crdt4j.checks.schedules.control.Scheduler.Task;
 import org.crdt4j.spaces.Space;
@@ -22,9 +25,17 @@ import org.crdt4j.testkit.spaces.TestClient;
 import org.crdt4j.testkit.spaces.TestServer;
 
 /** Threads of the application beside the threads of spaces, which are paused too. */
-final class SpaceScenarios {
+public final class SpaceScenarios {
 
     private SpaceScenarios() {}
+
+    public static Map<String, Scenario> all() {
+        Map<String, Scenario> all = new LinkedHashMap<>();
+        all.put("space", new Scenario(8, SpaceScenarios::twoProcesses));
+        all.put("spaceCloses", new Scenario(6, SpaceScenarios::closes));
+        all.put("device", new Scenario(4, SpaceScenarios::device));
+        return all;
+    }
 
     /** Threads of two processes load one space and write to it. What is confirmed is in the store, and a token leads to it. */
     static Plan twoProcesses(Random random) {
