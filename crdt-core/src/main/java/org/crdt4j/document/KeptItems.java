@@ -2,73 +2,85 @@
 package org.crdt4j.document;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import org.crdt4j.internal.SortedTree;
+import org.crdt4j.sequence.KeyPlaces;
+import org.crdt4j.sequence.KeyPlaces.Spot;
 
 /**
  * The shown items of a list that {@linkplain MergeById merges by id}, as {@link org.crdt4j.map.KeptReads} keeps them.
  *
- * @param items the items in their order
- * @param positions the index of each item, by its name
+ * @param items the items by their places
+ * @param places the order at the time of the read
  */
-record KeptItems(SharedList items, Map<String, Integer> positions) {
+record KeptItems(SortedTree<Spot, Object> items, KeyPlaces places) {
 
-    /** Reads a list, and takes its unchanged items from an earlier result. */
-    static KeptItems of(Document list, ItemForm form, int depth, @Nullable KeptItems earlier, Set<FieldName> changed) {
-        Function<String, Optional<Object>> reader =
-                name -> Optional.ofNullable(form.read(list, name, depth).orNull());
-        KeptItems edited = earlier == null ? null : earlier.withEdits(changed, reader);
-        if (edited != null) {
-            return edited;
-        }
-        Set<String> names = StoredItems.namesIn(list);
-        List<Object> items = new ArrayList<>(names.size());
-        Map<String, Integer> positions = new HashMap<>();
-        for (String name : names) {
-            Object item = earlier == null || changed.contains(new FieldName(name, Kind.DOCUMENT))
-                    ? null
-                    : earlier.itemWith(name);
-            item = item != null ? item : reader.apply(name).orElse(null);
+    /** Reads all items of a list. */
+    static KeptItems of(Document list, ItemForm form, int depth) {
+        KeyPlaces places = KeyPlaces.NONE.in(StoredItems.orderIn(list), _ -> {});
+        List<Map.Entry<Spot, Object>> items = new ArrayList<>();
+        for (FieldName field : list.storedFields()) {
+            Object item = field.kind() == Kind.DOCUMENT
+                    ? form.read(list, field.name(), depth).orNull()
+                    : null;
             if (item != null) {
-                positions.put(name, items.size());
-                items.add(item);
+                items.add(Map.entry(places.spotOf(field.name()), item));
             }
         }
-        list.reads().count(earlier == null ? items.size() : changed.size());
-        return new KeptItems(SharedList.of(items), positions);
+        items.sort(Map.Entry.comparingByKey());
+        list.reads().count(items.size());
+        return new KeptItems(
+                SortedTree.ofSorted(Comparator.<Spot>naturalOrder(), items, Map.Entry::getKey, Map.Entry::getValue),
+                places);
     }
 
-    /** Returns these items with a placeholder for each changed one. */
+    /** Returns these items without those in some fields. */
     KeptItems without(Set<FieldName> changed) {
-        SharedList rest = items;
+        SortedTree<Spot, Object> rest = items;
         for (FieldName field : changed) {
-            Integer position = field.kind() == Kind.DOCUMENT ? positions.get(field.name()) : null;
-            rest = position == null ? rest : rest.with(position, Read.None.ABSENT);
+            rest = field.kind() == Kind.DOCUMENT ? rest.without(places.spotOf(field.name())) : rest;
         }
-        return new KeptItems(rest, positions);
+        return new KeptItems(rest, places);
     }
 
-    private @Nullable Object itemWith(String name) {
-        Integer position = positions.get(name);
-        return position == null ? null : items.get(position);
+    /** Returns these items in the present order of a list, with those that they {@linkplain #without lack}. */
+    KeptItems with(Set<FieldName> changed, Document list, ItemForm form, int depth) {
+        Set<String> moved = new HashSet<>();
+        KeyPlaces now = changed.contains(StoredItems.ORDER) ? places.in(StoredItems.orderIn(list), moved::add) : places;
+        SortedTree<Spot, Object> all = items;
+        for (String name : moved) {
+            all = all.without(places.spotOf(name));
+        }
+        for (String name : moved) {
+            Object item = items.get(places.spotOf(name));
+            all = item == null ? all : all.with(now.spotOf(name), item);
+        }
+        for (FieldName field : changed) {
+            Object item = field.kind() == Kind.DOCUMENT
+                    ? form.read(list, field.name(), depth).orNull()
+                    : null;
+            all = item == null ? all : all.with(now.spotOf(field.name()), item);
+        }
+        list.reads().count(Math.max(0, all.size() - items.size()));
+        return new KeptItems(all, now);
     }
 
-    /* Returns null if an item has appeared, disappeared or moved.  */
-    private @Nullable KeptItems withEdits(Set<FieldName> changed, Function<String, Optional<Object>> reader) {
-        SharedList edited = items;
-        for (FieldName field : changed) {
-            Integer position = field.kind() == Kind.DOCUMENT ? positions.get(field.name()) : null;
-            Object item = position == null ? null : reader.apply(field.name()).orElse(null);
-            if (position == null || item == null) {
-                return null;
-            }
-            edited = edited.with(position, item);
-        }
-        return new KeptItems(edited, positions);
+    List<Object> asList() {
+        return Collections.unmodifiableList(new SharedList(items));
+    }
+
+    /** Returns the index of the item with a name, or a negative number if none is shown. */
+    int indexOf(String name) {
+        return items.indexOf(places.spotOf(name));
+    }
+
+    /** Returns whether the order has the proper entry of each item. */
+    boolean areAllOrdered() {
+        return !places.hasCopies() && (items.isEmpty() || items.keyAt(0).isOrdered());
     }
 }

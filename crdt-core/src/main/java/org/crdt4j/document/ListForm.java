@@ -3,19 +3,20 @@ package org.crdt4j.document;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Contents;
 import org.crdt4j.map.KeptReads;
+import org.crdt4j.sequence.KeyOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,14 +65,9 @@ record ListForm(FieldForm item, String id, Advice advice)
             return Read.of(values);
         }
         if (lists.size() == 1 && values.isEmpty() && !item.hasMutableValues()) {
-            Document list = (Document) lists.get(0);
-            KeptItems kept = list.reads()
-                    .read(
-                            list.frozenStore(),
-                            this,
-                            (earlier, changed) -> KeptItems.of(list, form, depth, earlier, changed));
+            KeptItems kept = keptIn((Document) lists.get(0), form, depth);
             if (!kept.items().isEmpty() && !item.hasMutableValues()) { // this read may have met the first mutable item
-                return new Read.Value(Collections.unmodifiableList(kept.items()));
+                return new Read.Value(kept.asList());
             }
         }
         Map<String, Read> items = itemsOf(form, lists, depth);
@@ -80,6 +76,16 @@ record ListForm(FieldForm item, String id, Advice advice)
                 .map(Read::orNull)
                 .filter(Objects::nonNull)
                 .toList()));
+    }
+
+    private KeptItems keptIn(Document list, ItemForm form, int depth) {
+        return list.reads()
+                .read(
+                        list.frozenStore(),
+                        this,
+                        (earlier, changed) -> earlier == null
+                                ? KeptItems.of(list, form, depth)
+                                : earlier.with(changed, list, form, depth));
     }
 
     @Override
@@ -145,10 +151,16 @@ record ListForm(FieldForm item, String id, Advice advice)
         }
         ItemForm form = items();
         Optional<Kind> former = formerKindAt(places);
-        if (former.isEmpty()
-                && places.size() == 1
-                && before instanceof List<?> read
-                && compareInPlace(form, places, read, (List<?>) after, plan)) {
+        ChangedItems changes = former.isEmpty() && places.size() == 1 && before instanceof List<?> read
+                ? changesAt(places.get(0), form, read, (List<?>) after, plan)
+                : null;
+        if (changes != null) {
+            StoredItems stored = new StoredItems(places.get(0));
+            plan.movedItems.note(this, places.get(0), changes.read.keySet(), changes.wanted.keySet());
+            Consumer<KeyOrder> arrangement = plan.purpose == WritePlan.Purpose.TRIAL && changes.arrangement != null
+                    ? order -> changes.wanted.keySet().forEach(order::putLast)
+                    : changes.arrangement;
+            stored.compare(changes.read, changes.wanted, editsOf(form, stored), arrangement, plan);
             return;
         }
         Map<String, Object> wanted = form.byUniqueName(places.get(0), (List<?>) after);
@@ -159,25 +171,32 @@ record ListForm(FieldForm item, String id, Advice advice)
         }
     }
 
-    /* If the ids and their order are the same, this adds the edits of the changed items. It spends one comparison on each of the others. */
-    private boolean compareInPlace(ItemForm form, List<Place> places, List<?> before, List<?> after, WritePlan plan) {
-        if (before.size() != after.size()) {
-            return false;
+    /* The document of a trial has no items, so it takes the changes that its write has found. */
+    private @Nullable ChangedItems changesAt(
+            Place place, ItemForm form, List<?> before, List<?> after, WritePlan plan) {
+        ChangedItems known = plan.changedItems.get(place.names());
+        if (plan.purpose == WritePlan.Purpose.TRIAL && known != null && known.areBetween(before, after)) {
+            return known;
         }
-        Map<String, Object> read = new LinkedHashMap<>();
-        Map<String, Object> wanted = new LinkedHashMap<>();
-        Iterator<?> changed = after.iterator();
-        for (Object old : before) {
-            Object now = changed.next();
-            if (!Contents.areSame(old, now)) {
-                if (!form.haveOneId(old, now) || read.put(form.nameOf(old), old) != null) {
-                    return false;
-                }
-                wanted.put(form.nameOf(now), now);
-            }
+        ChangedItems changes = ChangedItems.between(form, before, after, () -> presentAt(place, form));
+        if (changes != null) {
+            plan.changedItems.put(place.names(), changes);
         }
-        write(form, places, read, wanted, plan);
-        return true;
+        return changes;
+    }
+
+    private @Nullable KeptItems presentAt(Place place, ItemForm form) {
+        try {
+            return !item.hasMutableValues() && place.live(Kind.DOCUMENT).orElse(null) instanceof Document list
+                    ? keptIn(list, form, place.names().size())
+                    : null;
+        } catch (CrdtException | ArithmeticException _) {
+            return null; // an item that cannot be read does not prevent a change of the others
+        }
+    }
+
+    private static StoredItems.ItemEdits<Object> editsOf(ItemForm form, StoredItems stored) {
+        return (name, old, now, plan) -> form.compare(stored, name, old, now, plan);
     }
 
     /** Adds the edits that store the whole values of a list as items. */
@@ -220,7 +239,7 @@ record ListForm(FieldForm item, String id, Advice advice)
             });
         }
         plan.movedItems.note(this, places.get(0), before.keySet(), after.keySet());
-        stored.compare(before, after, (name, old, now, found) -> form.compare(stored, name, old, now, found), plan);
+        stored.compare(before, after, editsOf(form, stored), plan);
         if (takesOver) {
             remove(lists, List.of(Kind.DOCUMENT), plan);
             remove(places, FORMER_KINDS, plan);

@@ -3,54 +3,37 @@ package org.crdt4j.document;
 
 import java.io.Serializable;
 import java.util.AbstractList;
-import java.util.List;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.RandomAccess;
+import org.crdt4j.internal.SortedTree;
 
-/** An immutable list in blocks. A copy with one other element shares all blocks but one. */
+/** The values of a tree as an immutable list, which shares its unchanged parts with other versions of that tree. */
+@SuppressWarnings("serial") // an ArrayList is written in its place
 final class SharedList extends AbstractList<Object> implements RandomAccess, Serializable {
 
-    private static final long serialVersionUID = 1;
-    private static final int BLOCK = 256;
+    private final SortedTree<?, Object> tree;
 
-    @SuppressWarnings("serial") // like every list, it is serializable if its elements are
-    private final Object[][] blocks;
-
-    private final int size;
-
-    private SharedList(Object[][] blocks, int size) {
-        this.blocks = blocks;
-        this.size = size;
-    }
-
-    static SharedList of(List<Object> elements) {
-        int size = elements.size();
-        Object[][] blocks = new Object[(size + BLOCK - 1) / BLOCK][];
-        for (int block = 0; block < blocks.length; block++) {
-            blocks[block] = elements.subList(block * BLOCK, Math.min(size, (block + 1) * BLOCK))
-                    .toArray();
-        }
-        return new SharedList(blocks, size);
-    }
-
-    /** Returns a list that has another element at an index. */
-    SharedList with(int index, Object element) {
-        Object[][] copy = blocks.clone();
-        Object[] block = copy[index / BLOCK].clone();
-        block[index % BLOCK] = element;
-        copy[index / BLOCK] = block;
-        return new SharedList(copy, size);
+    SharedList(SortedTree<?, Object> tree) {
+        this.tree = tree;
     }
 
     @Override
     public Object get(int index) {
-        if (index < 0 || index >= size) {
-            throw new IndexOutOfBoundsException("index " + index + " in a list of " + size);
-        }
-        return blocks[index / BLOCK][index % BLOCK];
+        return tree.valueAt(index);
     }
 
     @Override
     public int size() {
-        return size;
+        return tree.size();
+    }
+
+    @Override
+    public Iterator<Object> iterator() {
+        return tree.values();
+    }
+
+    private Object writeReplace() {
+        return new ArrayList<>(this);
     }
 }

@@ -38,10 +38,14 @@ record StoredItems(Place list) {
 
     /** Returns the names of the items of a list's document, in their order. They may include those of removed items. */
     static Set<String> namesIn(Document fields) {
-        Set<String> ordered = fields.readAt(
-                        List.of(ORDER.name()), ORDER.kind(), (MovableList<Object> order) -> new KeyOrder(order).keys())
-                .orElse(Set.of());
-        return withUnordered(fields.keys(), ordered);
+        KeyOrder order = orderIn(fields);
+        return withUnordered(fields.keys(), order == null ? Set.of() : order.keys());
+    }
+
+    /** Returns the order in a list's document, for reading until the next change; null if it is absent. */
+    static @Nullable KeyOrder orderIn(Document fields) {
+        return fields.<MovableList<Object>, KeyOrder>readAt(List.of(ORDER.name()), ORDER.kind(), KeyOrder::new)
+                .orElse(null);
     }
 
     private static Set<String> withUnordered(Set<?> fields, Set<String> ordered) {
@@ -197,24 +201,43 @@ record StoredItems(Place list) {
      * @param after the new items
      */
     <I> void compare(Map<String, I> before, Map<String, I> after, ItemEdits<I> items, WritePlan plan) {
-        /* The trial of a write runs on an empty document, and has to check the edits of all items. */
-        boolean isTrial = !exists() && plan.purpose != WritePlan.Purpose.LATE_CHANGE;
         List<String> wanted = new ArrayList<>(after.keySet());
         List<String> read = new ArrayList<>(before.keySet());
-        boolean isReordered = !wanted.equals(read);
+        if (wanted.equals(read)) {
+            compare(before, after, items, null, plan);
+            return;
+        }
+        Document stored = (Document) list.live(Kind.DOCUMENT).orElse(null);
+        wanted.removeIf(name -> before.containsKey(name) && (stored == null || !has(stored, name)));
+        compare(before, after, items, order -> order.edit(read, wanted), plan);
+    }
+
+    /**
+     * Like the other form, for maps that need to have only the changed items.
+     *
+     * @param arrangement changes the order; null if the ids and their order are the same
+     */
+    <I> void compare(
+            Map<String, I> before,
+            Map<String, I> after,
+            ItemEdits<I> items,
+            @Nullable Consumer<KeyOrder> arrangement,
+            WritePlan plan) {
+        /* The trial of a write runs on an empty document, and has to check the edits of all items. */
+        boolean isTrial = !exists() && plan.purpose != WritePlan.Purpose.LATE_CHANGE;
         after.forEach((name, item) -> {
             I old = before.get(name);
             if (old == null || (!Contents.areSame(old, item) && (isTrial || has(name)))) {
                 items.compare(name, old, item, plan);
             }
         });
-        if (!isReordered) {
+        if (arrangement == null) {
             plan.add(this::touch);
             return;
         }
-        Document stored = (Document) list.live(Kind.DOCUMENT).orElse(null);
-        wanted.removeIf(name -> before.containsKey(name) && (stored == null || !has(stored, name)));
-        read.stream().filter(name -> !after.containsKey(name)).forEach(name -> plan.add(() -> discard(name)));
-        plan.add(() -> reorder(order -> order.edit(read, wanted)));
+        List<String> removed = new ArrayList<>(before.keySet());
+        removed.removeIf(after::containsKey);
+        removed.forEach(name -> plan.add(() -> discard(name)));
+        plan.add(() -> reorder(arrangement.andThen(order -> removed.forEach(order::drop))));
     }
 }

@@ -61,7 +61,9 @@ public final class ReadOnlyMap<K extends @Nullable Object, V extends @Nullable O
 
     @Override
     public Set<Entry<K, V>> entrySet() {
-        return Collections.unmodifiableMap(content).entrySet();
+        return content instanceof SharedMap // its entries are immutable, and need no wrappers
+                ? Collections.unmodifiableSet(content.entrySet())
+                : Collections.unmodifiableMap(content).entrySet();
     }
 
     @Override

@@ -250,15 +250,28 @@ public final class SortedTree<K, V> implements Iterable<Map.Entry<K, V>> {
 
             @Override
             public Map.Entry<K, V> next() {
-                if (walk.isDone()) {
-                    throw new NoSuchElementException();
-                }
-                while (walk.height > 0) {
-                    walk.descend();
-                }
+                walk.descendToEntry();
                 K key = cast(walk.key());
                 V value = cast(walk.take());
                 return Map.entry(key, value);
+            }
+        };
+    }
+
+    /** {@return an iterator of the values, in the ascending order of their keys} */
+    public Iterator<V> values() {
+        return new Iterator<>() {
+            private final Walk walk = new Walk(root, 0);
+
+            @Override
+            public boolean hasNext() {
+                return !walk.isDone();
+            }
+
+            @Override
+            public V next() {
+                walk.descendToEntry();
+                return cast(walk.take());
             }
         };
     }
@@ -500,6 +513,15 @@ public final class SortedTree<K, V> implements Iterable<Map.Entry<K, V>> {
             Node child = (Node) slot();
             nodes[--height] = child;
             indexes[height] = 0;
+        }
+
+        void descendToEntry() {
+            if (isDone()) {
+                throw new NoSuchElementException();
+            }
+            while (height > 0) {
+                descend();
+            }
         }
 
         /** Returns the current slot and steps over it. */

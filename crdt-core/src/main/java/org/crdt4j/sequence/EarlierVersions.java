@@ -4,6 +4,7 @@ package org.crdt4j.sequence;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,7 +74,7 @@ public final class EarlierVersions {
                 list.remove(index);
             }
         }
-        Set<Integer> inOrder = new HashSet<>(IncreasingSubsequence.longestIn(indexes));
+        BitSet inOrder = IncreasingSubsequence.longestIn(indexes);
         int place = 0;
         for (int item = 0; item < indexes.length; item++, place++) {
             E value = earlier.get(item);
@@ -83,7 +84,7 @@ public final class EarlierVersions {
                 continue;
             }
             int index = list.indexOfKey(before.key(indexes[item]));
-            place = inOrder.contains(item) ? index : index < place ? place - 1 : place;
+            place = inOrder.get(item) ? index : index < place ? place - 1 : place;
             list.move(index, place);
             if (!Contents.areSame(list.get(place), value)) {
                 list.set(place, value);

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
+import java.util.BitSet;
 
 /** Finds a longest increasing subsequence, in O(n log n). */
 final class IncreasingSubsequence {
@@ -13,13 +11,13 @@ final class IncreasingSubsequence {
     private IncreasingSubsequence() {}
 
     /** Returns the indexes of its numbers. Negative numbers are skipped. */
-    static List<Integer> longestIn(int[] numbers) {
+    static BitSet longestIn(int[] numbers) {
         int[] previous = new int[numbers.length];
         int[] ends = new int[numbers.length];
         int length = 0;
         for (int index = 0; index < numbers.length; index++) {
             if (numbers[index] >= 0) {
-                int low = 0;
+                int low = length > 0 && numbers[ends[length - 1]] < numbers[index] ? length : 0;
                 int high = length;
                 while (low < high) {
                     int middle = (low + high) >>> 1;
@@ -34,11 +32,10 @@ final class IncreasingSubsequence {
                 length = Math.max(length, low + 1);
             }
         }
-        List<Integer> indexes = new ArrayList<>(length);
+        BitSet indexes = new BitSet(numbers.length);
         for (int index = length == 0 ? NONE : ends[length - 1]; index != NONE; index = previous[index]) {
-            indexes.add(index);
+            indexes.set(index);
         }
-        Collections.reverse(indexes);
         return indexes;
     }
 }

@@ -81,9 +81,7 @@ public final class ItemSources {
 
     /** Returns the largest set of values that are still in their original order. */
     BitSet inOrder() {
-        BitSet values = new BitSet();
-        IncreasingSubsequence.longestIn(sources).forEach(values::set);
-        return values;
+        return IncreasingSubsequence.longestIn(sources);
     }
 
     private void findUnchanged(List<Hunk> hunks) {

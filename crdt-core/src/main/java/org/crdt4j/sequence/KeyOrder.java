@@ -2,13 +2,18 @@
 package org.crdt4j.sequence;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.DotMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,19 +83,15 @@ public final class KeyOrder {
 
     /**
      * Applies the changes that were made in a copy of the order, with as few moves as possible. Changes that have arrived since the copy was
-     * made stay.
+     * made stay. The keys that the copy has lost are left to {@link #drop}.
      *
      * @param before the keys of the copy as it was read
      * @param after the keys of the changed copy, without those that have been removed since
      */
     public void edit(List<String> before, List<String> after) {
         replaceCopies();
-        if (list.value().equals(before) && editOneRange(before, after)) {
-            return;
-        }
-        Set<String> kept = new HashSet<>(after);
         Set<String> known = new HashSet<>(before);
-        known.addAll(kept);
+        known.addAll(after);
         List<String> unmoved = new ArrayList<>(inOrderOf(before, after));
         unmoved.removeIf(key -> !contains(key));
         Set<String> staying = new HashSet<>(unmoved);
@@ -99,32 +100,31 @@ public final class KeyOrder {
         String last = null;
         for (String key : after) {
             if (!staying.contains(key)) {
-                put(placeAfter(last, known), key);
+                put(placeAfter(last, known::contains), key);
                 last = key;
             } else if (anchors.contains(key)) {
                 last = key;
             }
         }
-        before.stream().filter(key -> !kept.contains(key)).forEach(this::drop);
     }
 
-    /* Most edits only add or only remove keys at one place of the current order. These need no table of all keys. */
-    private boolean editOneRange(List<String> current, List<String> after) {
-        int shorter = Math.min(current.size(), after.size());
-        int start = 0;
-        while (start < shorter && current.get(start).equals(after.get(start))) {
-            start++;
+    /**
+     * Like {@link #edit}, for a copy that has all its keys in their present order. It asks only for the keys that are new or moved and for
+     * their predecessors.
+     *
+     * @param sources for each key of the changed copy, its index in the copy as it was read, or a negative number if it is new
+     * @param keys gives the key at an index of the changed copy
+     * @param isKnown tells whether one of the two copies has a key
+     */
+    public void arrange(int[] sources, IntFunction<String> keys, Predicate<String> isKnown) {
+        BitSet staying = IncreasingSubsequence.longestIn(sources);
+        for (int index = staying.nextClearBit(0); index < sources.length; index = staying.nextClearBit(index + 1)) {
+            put(placeAfter(index == 0 ? null : keys.apply(index - 1), isKnown), keys.apply(index));
         }
-        int end = current.size() - shorter + start;
-        int otherEnd = after.size() - shorter + start;
-        if (!current.subList(end, current.size()).equals(after.subList(otherEnd, after.size()))) {
-            return false;
-        }
-        for (int index = start; index < otherEnd; index++) {
-            put(index, after.get(index));
-        }
-        current.subList(start, end).forEach(this::drop);
-        return true;
+    }
+
+    DotMap<String, DotFun<Item<Object>>> snapshot() {
+        return list.frozenItems();
     }
 
     /* returns as many of the keys as possible that are in the same order in another list */
@@ -135,16 +135,18 @@ public final class KeyOrder {
         }
         int[] places =
                 keys.stream().mapToInt(key -> indexes.getOrDefault(key, -1)).toArray();
-        return IncreasingSubsequence.longestIn(places).stream().map(keys::get).toList();
+        return IncreasingSubsequence.longestIn(places).stream()
+                .mapToObj(keys::get)
+                .toList();
     }
 
     /* Keys that the copy lacks are older, so they come first, except at the beginning. */
-    private int placeAfter(@Nullable String last, Set<String> known) {
+    private int placeAfter(@Nullable String last, Predicate<String> isKnown) {
         if (last == null) {
             return 0;
         }
         int place = list.indexOfKey(last) + 1;
-        while (place < list.size() && !known.contains(list.items().key(place))) {
+        while (place < list.size() && !isKnown.test(list.items().key(place))) {
             place++;
         }
         return place;
@@ -163,7 +165,8 @@ public final class KeyOrder {
         }
     }
 
-    private void drop(String key) {
+    /** Removes the proper item of a key, if there is one. */
+    public void drop(String key) {
         int index = list.indexOfKey(key);
         if (index >= 0) {
             list.remove(index);

@@ -38,6 +38,7 @@ final class Matches {
         pairs.sort(Comparator.comparingInt(Match::index));
         int[] otherIndexes = pairs.stream().mapToInt(Match::otherIndex).toArray();
         return IncreasingSubsequence.longestIn(otherIndexes).stream()
+                .boxed()
                 .map(pairs::get)
                 .toList();
     }

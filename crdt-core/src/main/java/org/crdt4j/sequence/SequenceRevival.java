@@ -143,7 +143,7 @@ final class SequenceRevival {
     private static int[] increasing(int[] numbers) {
         int[] kept = new int[numbers.length];
         Arrays.fill(kept, ABSENT);
-        IncreasingSubsequence.longestIn(numbers).forEach(at -> kept[at] = numbers[at]);
+        IncreasingSubsequence.longestIn(numbers).stream().forEach(at -> kept[at] = numbers[at]);
         return kept;
     }
 

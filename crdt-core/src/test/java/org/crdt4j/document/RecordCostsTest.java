@@ -8,8 +8,11 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.crdt4j.replica.Replica;
@@ -57,6 +60,87 @@ final class RecordCostsTest {
         return IntStream.range(0, ITEMS + version).mapToObj(n -> "line " + n).toList();
     }
 
+    record Poll(@MergeByKey Map<String, String> answers) {}
+
+    private static long leastBytes(IntConsumer step) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long least = Long.MAX_VALUE;
+        for (int turn = 1; turn <= 5; turn++) {
+            long before = threads.getCurrentThreadAllocatedBytes();
+            step.accept(turn);
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+        }
+        return least;
+    }
+
+    private static void assertBytes(long most, IntConsumer step) {
+        long bytes = leastBytes(step);
+        assertTrue(bytes <= most, bytes + " bytes, more than " + most);
+    }
+
+    private static Poll poll() {
+        return new Poll(lines(0).stream().collect(Collectors.toMap(line -> line, _ -> "none")));
+    }
+
+    private static Discussion discussion() {
+        return new Discussion(
+                lines(0).stream().map(id -> new Comment(id, "text")).toList());
+    }
+
+    /* This counts the application's copy of the list and the next read too. */
+    private static void assertEditOfComments(long most, ObjIntConsumer<List<Comment>> edit) {
+        try (Replica replica = Replica.builder("a").open()) {
+            ReplicatedDocument document = replica.document("d");
+            document.write(discussion());
+            assertBytes(most, turn -> {
+                List<Comment> comments =
+                        new ArrayList<>(document.read(Discussion.class).comments());
+                edit.accept(comments, turn);
+                document.updateOrCreate(Discussion.class, _ -> new Discussion(comments));
+                assertEquals(comments, document.read(Discussion.class).comments());
+            });
+        }
+    }
+
+    @Test
+    void readAfterAChangeOfOneKey_buildsOneEntry() {
+        try (Replica replica = Replica.builder("a").open()) {
+            ReplicatedDocument document = replica.document("d");
+            document.write(poll());
+            assertBytes(24_000, turn -> {
+                document.update(it -> it.at("answers", "line " + turn).assign("yes"));
+                assertEquals("yes", document.read(Poll.class).answers().get("line " + turn));
+            });
+        }
+    }
+
+    @Test
+    void movedItem_namesNoOtherItem() {
+        assertEditOfComments(110_000, (comments, turn) -> comments.add(900, comments.remove(turn)));
+    }
+
+    @Test
+    void dropOfTheFirstItemAndANewLastOne_nameNoOtherItem() {
+        assertEditOfComments(150_000, (comments, turn) -> {
+            comments.removeFirst();
+            comments.add(new Comment("new " + turn, "text"));
+        });
+    }
+
+    @Test
+    void trialOfANewItem_namesNoOtherItem() {
+        String text = "x".repeat(5_000);
+        assertEditOfComments(250_000, (comments, turn) -> comments.add(7, new Comment("new " + turn, text)));
+    }
+
+    @Test
+    void largeRecord_isWrittenOnce() {
+        Discussion discussion = discussion();
+        try (Replica replica = Replica.builder("a").open()) {
+            assertBytes(35_000L * ITEMS, turn -> replica.document("d" + turn).write(discussion));
+        }
+    }
+
     @Test
     void changeOfOneNumber_hasNoTrial() {
         assertAtMost(13_000, visits -> new Profile("Ann", "Cork", visits));
@@ -76,7 +160,7 @@ final class RecordCostsTest {
 
     @Test
     void newItemOfAListById_opensNoOtherItem() {
-        assertAtMost(480_000, version -> {
+        assertAtMost(90_000, version -> {
             List<Comment> comments = new ArrayList<>();
             lines(version).forEach(id -> comments.add(new Comment(id, "text")));
             return new Discussion(comments);
