@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No method changes the arrays that it is given. Immutable and thread-safe.
  *
+ * <p>Renaming a place loses no change, but each switch between two names adds a replica ID to a row. A lost change that you repeat under
+ * the new name counts twice wherever the earlier rows were merged.
+ *
  * @param <T> the class of the objects
  */
 public final class Column<T extends Crdt<?, ?>> {

@@ -16,6 +16,9 @@ import java.util.Optional;
  * An object that was read or copied has a replica ID of its own, the system clock and no observer.
  *
  * <p>A value must not refer back to the object that holds it. Writing such a cycle throws an {@code IllegalArgumentException}.
+ *
+ * <p>Kryo cannot read the collection that {@code value()} returns, so write the object or a copy such as a {@code HashSet}. For an object
+ * beyond the default limits, store the bytes of a codec with higher ones.
  */
 @SuppressWarnings("exports") // an application that uses this class requires Kryo itself
 public final class CrdtSerializer extends Serializer<Object> {
