@@ -5,8 +5,11 @@ import java.util.function.BooleanSupplier;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedMap;
 
-// snippet: recipe-feature-flags
-/** Holds the flags and settings that operators change at run time. Thread-safe. */
+/**
+ * Holds the flags and settings that operators change at run time. Thread-safe.
+ *
+ * <p>A pod that starts from its storage and reaches no peer serves its stored values after 2 s.
+ */
 public final class FeatureFlags {
     private final ReplicatedMap<String, String> values;
     private final BooleanSupplier hasData;
@@ -44,4 +47,3 @@ public final class FeatureFlags {
         return values;
     }
 }
-// end

@@ -16,8 +16,11 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedExpiringMap;
 import org.crdt4j.replica.Subscription;
 
-// snippet: recipe-leaderboard
-/** Ranks players by the points of their recent events. Thread-safe. */
+/**
+ * Ranks players by the points of their recent events. Thread-safe.
+ *
+ * <p>A wrong clock moves the end of an event by its error, and a restart from a storage by up to a minute.
+ */
 public final class Leaderboard implements AutoCloseable {
     /** The sum of the points of a player. */
     public record Score(String player, long points) {}
@@ -94,4 +97,3 @@ public final class Leaderboard implements AutoCloseable {
         subscription.close();
     }
 }
-// end

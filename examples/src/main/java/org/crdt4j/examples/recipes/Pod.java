@@ -8,8 +8,12 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.net.node.GossipNode;
 
-// snippet: recipe-pod
-/** Gives a node timers, and ends the timers, the jobs, the node and the replica in order. */
+/**
+ * Gives a node timers, and ends the timers, the jobs, the node and the replica in order.
+ *
+ * <p>If {@link #close} prints that changes are not confirmed, the pod has reached no pod that keeps running. Without a
+ * storage, those changes are lost. The last pod of a cluster always prints that.
+ */
 public final class Pod implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Pod.class.getName());
 
@@ -87,4 +91,3 @@ public final class Pod implements AutoCloseable {
         }
     }
 }
-// end

@@ -12,8 +12,12 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedExpiringMap;
 import org.crdt4j.replica.ReplicatedMultiMap;
 
-// snippet: recipe-presence
-/** Knows who is online. Each pod renews one lease, and lists its users. Thread-safe. */
+/**
+ * Knows who is online. Each pod renews one lease, and lists its users. Thread-safe.
+ *
+ * <p>The list of a killed pod is removed after an hour. A pod that was stopped for longer, and starts from its storage
+ * without a peer, removes the users that it had stored. Those can then be offline until the next heartbeat.
+ */
 public final class Presence implements AutoCloseable {
     static final String LEASES = "presence/leases";
     static final String USERS = "presence/users"; // the users of each pod
@@ -106,4 +110,3 @@ public final class Presence implements AutoCloseable {
         });
     }
 }
-// end

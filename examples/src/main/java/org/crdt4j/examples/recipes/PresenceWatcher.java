@@ -12,8 +12,12 @@ import java.util.stream.Stream;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 
-// snippet: recipe-presence-watcher
-/** Tells a listener who joins and leaves. The replica calls it from one thread at a time. */
+/**
+ * Tells a listener who joins and leaves. The replica calls it from one thread at a time.
+ *
+ * <p>A pod that has fallen behind gets only the net result, and can miss a short visit. A pod that was paused for
+ * longer than the lease can report all users as gone, and then as back.
+ */
 public final class PresenceWatcher implements AutoCloseable {
     private static final Logger LOG = System.getLogger(PresenceWatcher.class.getName());
 
@@ -80,4 +84,3 @@ public final class PresenceWatcher implements AutoCloseable {
         subscriptions.forEach(Subscription::close);
     }
 }
-// end

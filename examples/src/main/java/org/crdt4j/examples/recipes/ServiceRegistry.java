@@ -12,8 +12,12 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.Transaction;
 
-// snippet: recipe-registry
-/** Lists the running instances of one service. Thread-safe. */
+/**
+ * Lists the running instances of one service. Thread-safe.
+ *
+ * <p>If a new process could not see the old entry of its name, the later clock decides between the two. If the new
+ * process ends first, the earlier address shows again for as long as it has a lease.
+ */
 public final class ServiceRegistry implements AutoCloseable {
     private static final String GONE = "";
 
@@ -85,4 +89,3 @@ public final class ServiceRegistry implements AutoCloseable {
                 });
     }
 }
-// end

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Classes to copy for common jobs of servers. The pages in {@code docs/recipes} show them, with their guarantees and costs. */
+/** Classes to copy for common jobs of servers. The pages in {@code docs/recipes} have their use, guarantees and costs. */
 @NullMarked
 package org.crdt4j.examples.recipes;
 

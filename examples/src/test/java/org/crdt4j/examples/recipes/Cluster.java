@@ -23,6 +23,11 @@ import org.crdt4j.replica.ReplicaBuilder;
  * Runs a job on three pods in simulated time, with kills, shutdowns, partitions, wrong clocks and rolling deployments.
  * A seed decides everything. The class uses only the public API of crdt-core, so you can copy it for a job of your own.
  *
+ * <p>Let the {@code work} of your {@link Job} make a few random calls, and note each with the number from {@link #wroteAt}. Let
+ * {@code check} compare one process with the notes that it {@linkplain Member#knows knows}. If {@code heartbeat} renews leases, keep the
+ * longest step of {@link #run} at a third of the shortest lease. Compare {@link #storedBytes} at several times to see whether the size
+ * levels off.
+ *
  * @param <J> the class under test, of which each process has one instance
  */
 final class Cluster<J> {

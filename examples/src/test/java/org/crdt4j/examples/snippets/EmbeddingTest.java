@@ -133,10 +133,8 @@ final class EmbeddingTest {
         var visits = new PnCounter();
         visits.decrement(2);
         try (Replica replica = Replica.builder("dublin").open()) {
-            // snippet: embedding-move
             replica.set("cart").addAll(cart.value());
             replica.counter("visits").increment(visits.value());
-            // end
             assertEquals(Set.of("tea"), replica.set("cart").value());
             assertEquals(-2, replica.counter("visits").value());
         }

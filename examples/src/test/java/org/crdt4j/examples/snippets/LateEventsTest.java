@@ -246,7 +246,6 @@ final class LateEventsTest {
                         .seeds(node.address().toString())
                         .start()) {
             us.catchUp(1, ofMinutes(2)).join();
-            // snippet: events-stock
             Duration keep = ofDays(45);
             Stock stock = Stock.of(replica, "stock", lateness, keep).withShipments(outbox);
 
@@ -258,7 +257,6 @@ final class LateEventsTest {
 
             Instant complete = node.completeAsOf(List.of("eu", "us"), ofSeconds(10)); // from a timer
             stock.upkeep(complete, outbox); // after the lateness: stock/tea/o-2/oversold and stock/tea/o-1/served
-            // end
             assertTrue(answer.isServed());
             assertEquals(1, left);
             assertEquals(List.of(), keys);

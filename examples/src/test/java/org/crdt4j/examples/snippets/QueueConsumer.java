@@ -11,7 +11,25 @@ import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.op.OpReplica;
 
-/** Keeps an operation-based object in sync with other consumers over a queue. One thread calls all methods. */
+/**
+ * Keeps an operation-based object in sync with other consumers over a queue. One thread calls all methods.
+ *
+ * <p>It survives crashes and lost messages, and can join late. A change writes only its operation, but {@link #repairAndSave} reads all
+ * snapshots and writes one. The interval of that call is also how long a lost message can delay later operations.
+ *
+ * <ul>
+ *   <li>Give each consumer a name of its own in the table. Two running consumers with one name can delete each other's operations.
+ *   <li>Delete the rows of a consumer that has ended, but only after another one has run {@code repairAndSave}. Rows that stay are read in
+ *       each repair, and keep {@link #dropTombstones} from dropping anything later.
+ *   <li>If the table, the topic or an observer throws in {@link #change}, the operation is in effect already, so do not repeat it. The next
+ *       {@code change} or {@code repairAndSave} saves it, and a crash before that can lose it.
+ *   <li>If you remove much from a map, a text or a tree, call {@code dropTombstones} before {@code repairAndSave}. It can change values
+ *       unless {@code readAll} reads the latest rows of all consumers in one query. Do not call it if you pass times of your own to a
+ *       last-writer-wins map, which would then refuse older writes.
+ *   <li>Each start takes a new replica ID, which stays in every snapshot. If a snapshot has reached the limit {@code maxItems}, give the
+ *       {@code OpReplica} of every consumer a codec with a higher one.
+ * </ul>
+ */
 final class QueueConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
 
     /** This consumer's connection to the topic of one object. It may lose, repeat and reorder messages. */
@@ -54,7 +72,6 @@ final class QueueConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
         this.replica = new OpReplica<>(type);
     }
 
-    // snippet: operations-consumer
     void start() {
         topic.subscribe(); // first, so that no operation falls between the table and the topic
         table.register(replica.snapshot()); // unless this consumer has a snapshot already
@@ -83,9 +100,7 @@ final class QueueConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
         rows.snapshots().forEach(replica::join);
         rows.messages().forEach(replica::receiveEncoded);
     }
-    // end
 
-    // snippet: operations-compact
     void dropTombstones() { // only if no write has a time of its own
         Rows rows = table.readAll();
         receive(rows);
@@ -95,7 +110,6 @@ final class QueueConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
         }
         replica.object().compact(storedByAll);
     }
-    // end
 
     T object() {
         return replica.object();

@@ -89,7 +89,7 @@ final class RecipeWiringTest {
                 .listen("127.0.0.1", port) // such as 7401 at the first pod, and 7402 at the second
                 .seeds(seeds) // such as "127.0.0.1:7401", "127.0.0.1:7402" at every pod
                 .start();
-        Pod pod = new Pod(node, Duration.ofMinutes(5)); // waits for the data of the cluster
+        Pod pod = new Pod(node, Duration.ofMinutes(5)); // waits for the initial sync
         Runtime.getRuntime().addShutdownHook(new Thread(pod::close));
         // end
         started.add(node);

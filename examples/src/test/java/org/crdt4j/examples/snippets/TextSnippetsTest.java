@@ -31,7 +31,7 @@ final class TextSnippetsTest {
         notes.append("Hello world");
         notes.insert(5, ",");
         notes.replace(7, 12, "Dublin");
-        System.out.println(notes); // Hello, Dublin
+        IO.println(notes); // Hello, Dublin
         notes.onChange(change -> {
             if (!change.local()) {
                 change.change().applyTo(editor); // a StringBuilder here; a Swing Document takes the same splices
@@ -105,7 +105,7 @@ final class TextSnippetsTest {
         notes.endStep();
         notes.append("!");
         notes.undo();
-        System.out.println(notes + " " + notes.canUndo() + " " + notes.canRedo()); // ok true true
+        IO.println(notes + " " + notes.canUndo() + " " + notes.canRedo()); // ok true true
         // end
     }
 
@@ -120,7 +120,7 @@ final class TextSnippetsTest {
         Cursor cursor = notes.cursor(5);
         replica.expiringMap("cursors").put("ann", cursor.toString(), Duration.ofSeconds(15)); // all replicas get it
         notes.insert(0, "> ");
-        System.out.println(notes.indexOf(cursor)); // 7
+        IO.println(notes.indexOf(cursor)); // 7
     }
 
     @Test
@@ -137,9 +137,9 @@ final class TextSnippetsTest {
         notes.append(", world");
         other.text("notes").append("!"); // someone else
         notes.undo();
-        System.out.println(notes); // Hello!
+        IO.println(notes); // Hello!
         notes.redo();
-        System.out.println(notes); // Hello, world!
+        IO.println(notes); // Hello, world!
     }
 
     @Test
@@ -172,7 +172,7 @@ final class TextSnippetsTest {
         tasks.add(0, "sand");
         tasks.remove(1);
         for (String task : tasks) {
-            System.out.println(task); // sand
+            IO.println(task); // sand
         }
     }
 
@@ -184,7 +184,7 @@ final class TextSnippetsTest {
         page.markExactly(4, 8, "link", "https://doors.example");
         page.insert(3, "dish");
         page.append("s");
-        page.passages().forEach(part -> System.out.println(part.text() + part.marks()));
+        page.passages().forEach(part -> IO.println(part.text() + part.marks()));
         // reddish{bold=true}
         //  {}
         // door{link=https://doors.example}
@@ -204,7 +204,7 @@ final class TextSnippetsTest {
         songs.addAll(List.of("Blue", "Jolene", "Hurt"));
         songs.move(0, 2);
         songs.set(0, "Jolene (live)");
-        System.out.println(songs.snapshot()); // [Jolene (live), Hurt, Blue]
+        IO.println(songs.snapshot()); // [Jolene (live), Hurt, Blue]
     }
 
     @Test

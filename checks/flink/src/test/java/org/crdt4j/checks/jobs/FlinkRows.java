@@ -20,7 +20,16 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Column;
 import org.crdt4j.counter.PnCounter;
 
-/** A Flink job that keeps the stock of each article as the row of a column, and writes each new row exactly once. */
+/**
+ * A Flink job that keeps the stock of each article as the row of a column, and writes each new row exactly once.
+ *
+ * <p>Readers of the sink have to skip the files whose names begin with a dot.
+ *
+ * <p>To go back to an older savepoint, delete the files that were modified after its file {@code _metadata}. The time of its trigger is too
+ * early, because the sink finishes the files of the savepoint after that time, and the restored job does not write their rows again. If the
+ * job went on during the savepoint, a file that got its last row in that time is kept, and its records count twice. These steps are tested
+ * on a local disk, and not with an object store.
+ */
 @SuppressWarnings("serial") // its function is serialized only within one run
 final class FlinkRows {
 
@@ -47,13 +56,11 @@ final class FlinkRows {
 
     /** Adds the job to an environment, and returns the lines that it gives to its sink. */
     static DataStream<String> build(StreamExecutionEnvironment flink, DataStream<String> orders, Path folder) {
-        // snippet: engines-flink-sink
         flink.enableCheckpointing(10_000);
         DataStream<String> rows = orders.keyBy(order -> article(order)).map(new Booking());
         rows.sinkTo(FileSink.forRowFormat(folder, new SimpleStringEncoder<String>())
                 .withRollingPolicy(OnCheckpointRollingPolicy.build())
                 .build());
-        // end
         return rows;
     }
 }

@@ -27,7 +27,6 @@ public final class SparkDatasets {
 
     private SparkDatasets() {}
 
-    // snippet: engines-spark-aggregator
     static class Stock extends Aggregator<String, PnCounter, byte[]> {
         @Override
         public PnCounter zero() {
@@ -60,7 +59,6 @@ public final class SparkDatasets {
             return Encoders.BINARY();
         }
     }
-    // end
 
     /** Takes the file for the lines of each {@link Delivery}. */
     public static void main(String[] arguments) throws IOException {
@@ -86,12 +84,10 @@ public final class SparkDatasets {
     }
 
     private static void count(Dataset<String> orders, String job, Results results) {
-        // snippet: engines-spark-dataset
         Dataset<Tuple2<String, byte[]>> stock = orders.groupByKey(
                         (MapFunction<String, String>) order -> article(order), Encoders.STRING())
                 .agg(new Stock().toColumn());
         stock.collectAsList().forEach(row -> results.put(job, row._1(), row._2()));
-        // end
     }
 
     private static final class WithJavaSerialization extends Stock {

@@ -17,12 +17,23 @@ import org.crdt4j.codec.Column;
 import org.crdt4j.counter.PnCounter;
 import scala.Tuple2;
 
-/** A job of Structured Streaming that keeps the stock of each article as the row of a column, and sends the rows that a batch has changed. */
+/**
+ * A job of Structured Streaming that keeps the stock of each article as the row of a column, and sends the rows that a batch has changed.
+ *
+ * <p>Spark computes a batch again for each action and after a restart. That does no harm to {@link LatestResults} under these rules:
+ *
+ * <ul>
+ *   <li>Store the latest results where they outlast a restart, since a restarted job sends only the keys that change again.
+ *   <li>If rows can overtake each other, send the batch ID with each row, and keep the row with the highest one.
+ *   <li>Restart the job with the same checkpoint location and the same name. With a new location it starts from an empty state. Then give
+ *       it a new name if it reads only new records. If it reads all records again, keep its name and first delete its stored rows, because
+ *       batch IDs start at 0 again.
+ * </ul>
+ */
 final class SparkRows {
 
     private SparkRows() {}
 
-    // snippet: engines-spark-state
     static final Column<PnCounter> STOCK = Codec.standard().column(PnCounter.type(), "eu-job");
 
     static Tuple2<String, byte[]> book(String article, Iterator<String> orders, GroupState<byte[]> state) {
@@ -31,11 +42,9 @@ final class SparkRows {
         state.update(row);
         return new Tuple2<>(article, row);
     }
-    // end
 
     static StreamingQuery start(Dataset<String> orders, String checkpoints, String job, Results results)
             throws TimeoutException {
-        // snippet: engines-spark-stream
         Encoder<Tuple2<String, byte[]>> articleAndRow = Encoders.tuple(Encoders.STRING(), Encoders.BINARY());
         StreamingQuery query = orders.groupByKey(
                         (MapFunction<String, String>) order -> article(order), Encoders.STRING())
@@ -48,7 +57,6 @@ final class SparkRows {
                     System.out.println("Batch " + id + " has changed " + batch.count() + " articles.");
                 })
                 .start();
-        // end
         return query;
     }
 }

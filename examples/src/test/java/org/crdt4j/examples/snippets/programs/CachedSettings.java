@@ -22,7 +22,7 @@ public class CachedSettings {
             settings.putAll(Map.of("theme", "light", "beta", "on"));
             settings.put("theme", "dark");
             settings.remove("beta");
-            System.out.println(cache); // prints {theme=dark}
+            IO.println(cache); // prints {theme=dark}
         }
     }
 }

@@ -9,9 +9,9 @@ import org.crdt4j.replica.ReplicatedMap;
 public class ForgetRemovals {
     public static void main(String[] arguments) {
         // snippet: forgetting
-        try (Replica shop = Replica.builder("shop")
+        try (var shop = Replica.builder("shop")
                 .forgetAfter(Duration.ofDays(30))
-                .onLateChange(late -> System.out.println("please check " + late.object()))
+                .onLateChange(late -> IO.println("please check " + late.object()))
                 .open()) {
             ReplicatedMap<String, Integer> prices = shop.map("prices");
             prices.put("tea", 350);
@@ -19,7 +19,7 @@ public class ForgetRemovals {
 
             Instant lastWeek = Instant.now().minus(Duration.ofDays(7));
             prices.put("tea", 300, lastWeek); // a write that arrives a week late
-            System.out.println(prices.snapshot()); // prints {}
+            IO.println(prices.snapshot()); // prints {}
         }
         // end
     }

@@ -22,7 +22,7 @@ public class Leaderboard {
             madrid.deltasSince(dublin.version()).forEach(dublin::receive);
             Optional<Integer> ann =
                     dublin.object("best", leaderboard).read(best -> best.value().get("ann"));
-            System.out.println(ann); // prints Optional[9]
+            IO.println(ann); // prints Optional[9]
         }
     }
 }

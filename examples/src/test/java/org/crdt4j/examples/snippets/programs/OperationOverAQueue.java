@@ -19,7 +19,7 @@ public class OperationOverAQueue {
         queue.add(message); // a queue may deliver a message twice
 
         queue.forEach(madrid::receiveEncoded);
-        System.out.println(madrid.object().value()); // prints 5
+        IO.println(madrid.object().value()); // prints 5
         // end
 
         try (Replica replica = Replica.builder("dublin").open()) {
@@ -27,7 +27,7 @@ public class OperationOverAQueue {
             var likes = replica.operations("likes", OpPnCounter.type());
             likes.update(counter -> counter.increment(2));
             long value = likes.read(OpPnCounter::value);
-            System.out.println(value); // prints 2
+            IO.println(value); // prints 2
             // end
         }
     }

@@ -30,7 +30,7 @@ public class OperationThroughKryo {
         @SuppressWarnings("unchecked")
         Tagged<OpAddWinsSet.Operation<Item>> received = kryo.readObject(new Input(out.toBytes()), Tagged.class);
         madrid.receive(received);
-        System.out.println(madrid.object().value()); // prints [Item[name=tea, amount=2]]
+        IO.println(madrid.object().value()); // prints [Item[name=tea, amount=2]]
         // end
     }
 }

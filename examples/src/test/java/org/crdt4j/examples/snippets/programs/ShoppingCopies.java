@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
-// snippet: embedding-first
 import org.crdt4j.codec.Codec;
 import org.crdt4j.set.AddWinsSet;
 
 public class ShoppingCopies {
     public static void main(String[] arguments) {
+        // snippet: embedding-first
         var cart = new AddWinsSet<String>();
         cart.add("bread");
 
-        Codec codec = Codec.standard();
+        var codec = Codec.standard();
         byte[] bytes = codec.save(cart);
         AddWinsSet<String> loaded = codec.load(AddWinsSet.type(), bytes);
-        System.out.println(loaded.value()); // prints [bread]
+        IO.println(loaded.value()); // prints [bread]
+        // end
     }
 }
-// end

@@ -10,8 +10,8 @@ public class Tags {
             // snippet: listen
             ReplicatedSet<String> tags = replica.set("tags");
             tags.onChange(
-                    now -> System.out.println("at first " + now), // prints at first []
-                    event -> System.out.println(event.change()));
+                    now -> IO.println("at first " + now), // prints at first []
+                    event -> IO.println(event.change()));
             tags.add("new"); // prints SetChange[added=[new], removed=[]]
             tags.remove("new"); // prints SetChange[added=[], removed=[new]]
             // end
