@@ -5,7 +5,7 @@ import org.crdt4j.net.node.*;
 import org.crdt4j.net.storage.*;
 import org.crdt4j.replica.*;
 
-record Item(boolean bought, @MergeAs(Kind.COUNTER) int wanted) {}
+record Item(String name, boolean bought, @MergeAs(Kind.COUNTER) int wanted) {}
 
 void main(String[] arguments) {
     String name = arguments[0];
@@ -18,27 +18,38 @@ void main(String[] arguments) {
                     .seeds(List.of(arguments).subList(2, arguments.length))
                     .start()) {
         IO.println(name + " listens on " + node.address());
-        var items = replica.table("item", String.class, Item.class);
-        items.onChange(
-                all -> IO.println("the list: " + all),
-                (thing, change) -> IO.println(thing + ": " + change.after().map(Item::toString).orElse("removed")));
+        var items = replica.table("item", UUID.class, Item.class);
+        items.onChange(all -> IO.println("the list: " + all.values()), (_, change) -> show(change));
         for (String line; (line = IO.readln()) != null && !line.equals("quit"); ) {
-            run(items, line.strip().split(" ", 2));
+            String[] words = line.strip().split(" +", 2);
+            run(items, words.length == 2 ? words[0] : "help", words[words.length - 1]);
         }
     }
 }
 
-void run(ReplicatedTable<String, Item> items, String[] words) {
-    switch (words.length == 2 && !words[1].contains("/") ? words[0] : "") {
-        case "add" -> {
-            var item = items.at(words[1]);
-            if (!item.create(new Item(false, 1))) {
-                item.update(it -> new Item(it.bought(), it.wanted() + 1));
-            }
-        }
-        case "buy" -> items.at(words[1]).update(it -> new Item(true, it.wanted()));
-        case "remove" -> items.at(words[1]).delete();
-        default -> IO.println(items.snapshot() + "; type add THING, buy THING, remove THING or quit");
+void run(ReplicatedTable<UUID, Item> items, String command, String thing) {
+    var item = items.at(idOf(items, thing).orElseGet(UUID::randomUUID));
+    switch (command) {
+        case "add" -> item.create(new Item(thing, false, 1));
+        case "more" -> item.update(it -> new Item(it.name(), it.bought(), it.wanted() + 1));
+        case "buy" -> item.update(it -> new Item(it.name(), true, it.wanted()));
+        case "remove" -> item.delete();
+        default -> IO.println("type add THING, more THING, buy THING, remove THING or quit");
+    }
+}
+
+Optional<UUID> idOf(ReplicatedTable<UUID, Item> items, String thing) {
+    return items.snapshot().entrySet().stream()
+            .filter(entry -> entry.getValue().name().equals(thing))
+            .map(Map.Entry::getKey)
+            .findFirst();
+}
+
+void show(RecordChange<Item> change) {
+    if (change.after().isPresent()) {
+        IO.println(change.after().get());
+    } else {
+        IO.println("removed " + change.before().orElseThrow().name());
     }
 }
 // end

@@ -5,52 +5,39 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.UUID;
-import org.crdt4j.document.Kind;
-import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of the manual on lists of records. */
+/** The snippet of the manual on lists of records. */
 class ChecklistTest {
 
     // snippet: checklist-record
-    record Task(
-            UUID id,
-            String title,
-            boolean done,
-            @MergeAs(Kind.LIST) List<String> notes) {
-        Task ticked() {
-            return new Task(id, title, true, notes);
-        }
-    }
+    record Step(UUID id, String title, boolean done) {}
 
-    record Plan(@MergeById("id") List<Task> tasks) {}
+    record Checklist(UUID id, @MergeById("id") List<Step> steps) {}
     // end
 
     @Test
-    void tickAndRewording_areBothKept() throws Throwable {
-        assertEquals(List.of("Check the roof true [moss]"), Printed.by(ChecklistTest::showChecklist));
-    }
+    void tickAndRewording_areBothKept() {
+        try (Replica dublin = Replica.builder("dublin").open();
+                Replica madrid = Replica.builder("madrid").open()) {
+            var id = new UUID(0, 1);
+            var step = new UUID(0, 2);
+            var inDublin = dublin.record("house", Checklist.class);
+            inDublin.create(new Checklist(id, List.of(new Step(step, "Roof", false))));
+            dublin.deltasSince(madrid.version()).forEach(madrid::receive);
 
-    private static void showChecklist() {
-        Replica dublin = Replica.builder("dublin").open();
-        Replica madrid = Replica.builder("madrid").open();
-        // snippet: checklist
-        var inDublin = dublin.document("plan/house");
-        var inMadrid = madrid.document("plan/house");
-        UUID id = UUID.randomUUID();
-        inDublin.write(new Plan(List.of(new Task(id, "Roof", false, List.of()))));
-        dublin.deltasSince(madrid.version()).forEach(madrid::receive);
+            inDublin.update(_ -> new Checklist(id, List.of(new Step(step, "Check the roof", false))));
+            madrid.document("house")
+                    .updateIfPresent(it -> it.at("steps")
+                            .records(Step.class, "id")
+                            .update(step, old -> new Step(step, old.title(), true)));
+            madrid.deltasSince(dublin.version()).forEach(dublin::receive);
 
-        Plan shown = inDublin.read(Plan.class);
-        inDublin.write(shown, new Plan(List.of(new Task(id, "Check the roof", false, List.of("moss")))));
-        inMadrid.updateIfPresent(
-                plan -> plan.at("tasks").records(Task.class, "id").update(id, Task::ticked));
-        madrid.deltasSince(dublin.version()).forEach(dublin::receive);
-
-        Task task = inDublin.read(Plan.class).tasks().get(0);
-        System.out.println(task.title() + " " + task.done() + " " + task.notes()); // Check the roof true [moss]
-        // end
+            assertEquals(
+                    List.of(new Step(step, "Check the roof", true)),
+                    inDublin.find().orElseThrow().steps());
+        }
     }
 }

@@ -76,6 +76,13 @@ final class ShoppingListTest {
             throw new AssertionError("the program has ended without printing " + List.of(parts));
         }
 
+        void printsInAnyOrder(String... lines) throws IOException {
+            List<String> missing = new ArrayList<>(List.of(lines));
+            while (!missing.isEmpty()) {
+                missing.remove(prints());
+            }
+        }
+
         void type(String line) throws IOException {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
@@ -98,28 +105,36 @@ final class ShoppingListTest {
     void changes_reachTheOthers_surviveRestarts_andMerge() throws Exception {
         Terminal dublin = new Terminal("dublin");
         Terminal madrid = new Terminal("madrid", dublin.address);
-        dublin.prints("the list: {}");
-        dublin.type("add a/b");
-        dublin.prints("{}; type add THING");
+        Terminal oslo = new Terminal("oslo", dublin.address);
+        dublin.prints("the list: []");
+        dublin.type("milk");
+        dublin.prints("type add THING");
         dublin.type("add milk");
-        dublin.prints("milk: Item[bought=false, wanted=1]");
-        madrid.prints("milk", "Item[bought=false, wanted=1]");
+        for (Terminal terminal : List.of(dublin, madrid, oslo)) {
+            terminal.prints("Item[name=milk, bought=false, wanted=1]");
+        }
+        madrid.type("add tea");
+        dublin.prints("Item[name=tea, bought=false, wanted=1]");
+        oslo.prints("Item[name=tea, bought=false, wanted=1]");
         dublin.quit();
+        oslo.quit();
         madrid.type("add bread");
-        madrid.type("add milk");
-        madrid.prints("milk: Item[bought=false, wanted=2]");
+        madrid.type("remove tea");
+        madrid.type("more milk");
+        madrid.prints("Item[name=milk, bought=false, wanted=2]");
         madrid.quit();
 
         dublin = new Terminal("dublin");
-        dublin.prints("the list: {milk=Item[bought=false, wanted=1]}");
-        dublin.type("add milk");
+        dublin.prints("the list: [", "Item[name=milk, bought=false, wanted=1]");
+        dublin.type("buy tea");
+        dublin.type("more milk");
         dublin.type("buy milk");
-        dublin.prints("milk: Item[bought=true, wanted=2]");
+        dublin.prints("Item[name=milk, bought=true, wanted=2]");
         madrid = new Terminal("madrid", dublin.address);
-        madrid.prints("milk", "Item[bought=true, wanted=3]");
-        dublin.prints("bread: Item[bought=false, wanted=1]");
+        madrid.prints("Item[name=milk, bought=true, wanted=3]");
+        dublin.printsInAnyOrder("Item[name=bread, bought=false, wanted=1]", "removed tea");
         madrid.type("remove bread");
-        dublin.prints("bread: removed");
+        dublin.prints("removed bread");
     }
 
     @Test

@@ -5,16 +5,16 @@ import java.util.UUID;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicatedCounterMap;
 
 public class Board {
     // snippet: tables-record
     record Task(
+            UUID id,
             String title,
             boolean done,
             @MergeAs(Kind.COUNTER) int votes) {
         Task voted() {
-            return new Task(title, done, votes + 1);
+            return new Task(id, title, done, votes + 1);
         }
     }
     // end
@@ -24,20 +24,22 @@ public class Board {
             // snippet: tables-use
             var tasks = replica.table("task", UUID.class, Task.class);
             UUID id = UUID.randomUUID();
-            tasks.at(id).create(new Task("Roof", false, 0));
+            tasks.at(id).create(new Task(id, "Roof", false, 0));
             tasks.at(id).update(Task::voted);
-            IO.println(tasks.snapshot().values()); // prints [Task[title=Roof, done=false, votes=1]]
+            IO.println(tasks.at(id).find().orElseThrow().votes()); // prints 1
             // end
 
             // snippet: tables-form
             Task shown = tasks.at(id).find().orElseThrow(); // the user opens the form
             tasks.at(id).update(Task::voted); // another user votes meanwhile
-            tasks.at(id).save(shown, new Task("Fix the roof", shown.done(), shown.votes()));
-            IO.println(tasks.at(id).find().orElseThrow()); // prints Task[title=Fix the roof, done=false, votes=2]
+            tasks.at(id).save(shown, new Task(id, "Fix the roof", shown.done(), shown.votes()));
+
+            Task saved = tasks.at(id).find().orElseThrow();
+            IO.println(saved.title() + ", " + saved.votes()); // prints Fix the roof, 2
             // end
 
             // snippet: tables-transaction
-            ReplicatedCounterMap<String> votesByUser = replica.counterMap("votes-by-user");
+            var votesByUser = replica.<String>counterMap("votes-by-user");
             replica.update(tx -> {
                 if (tasks.within(tx).at(id).update(Task::voted)) {
                     votesByUser.within(tx).increment("ann", 1);

@@ -14,7 +14,7 @@ public class ConfirmedOrder {
             // snippet: confirmed
             us.confirm(1, timeout, () -> us.replica().set("orders").add("o-17")).join();
             asia.catchUp(1, timeout).join();
-            System.out.println(asia.replica().set("orders").snapshot()); // prints [o-17]
+            IO.println(asia.replica().set("orders").snapshot()); // prints [o-17]
             // end
         }
     }

@@ -12,11 +12,11 @@ public class Convergence {
 
         dublin.decrement(3); // the link is down, and both go on selling
         madrid.decrement(4);
-        System.out.println(dublin.value() + " and " + madrid.value()); // prints 7 and 6
+        IO.println(dublin.value() + " and " + madrid.value()); // prints 7 and 6
 
         dublin.merge(madrid); // the link is back
         madrid.merge(dublin);
-        System.out.println(dublin.value() + " and " + madrid.value()); // prints 3 and 3
+        IO.println(dublin.value() + " and " + madrid.value()); // prints 3 and 3
         // end
     }
 }

@@ -1,59 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
+import java.math.BigDecimal;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.CounterMap;
 import org.crdt4j.counter.ResettableCounter;
-import org.crdt4j.op.OpPnCounter;
-import org.crdt4j.op.OpReplica;
 import org.crdt4j.replica.Replica;
 
 public class Counters {
     public static void main(String[] arguments) {
-        inReplicas();
-        asOperations();
+        twoCopies();
         reset();
         forEachKey();
+        set();
+        money();
         rights();
     }
 
-    static void inReplicas() {
-        // snippet: counters-replica
-        try (Replica dublin = Replica.builder("dublin").open();
-                Replica madrid = Replica.builder("madrid").open()) {
-            dublin.pnCounter("likes").increment(5);
-            madrid.pnCounter("likes").decrement(2);
+    static void twoCopies() {
+        // snippet: counters-first
+        var dublin = new ResettableCounter(); // from org.crdt4j.counter
+        dublin.increment(5);
+        var madrid = dublin.fork(); // an independent copy
 
-            dublin.deltasSince(madrid.version()).forEach(madrid::receive);
-            System.out.println(madrid.pnCounter("likes").value()); // prints 3
-        }
-        // end
-    }
+        dublin.increment(3);
+        madrid.decrement(2);
 
-    static void asOperations() {
-        // snippet: counters-operations
-        var dublin = new OpReplica<>(OpPnCounter.type());
-        var madrid = new OpReplica<>(OpPnCounter.type());
-
-        byte[] first = dublin.encode(dublin.update(counter -> counter.increment(5)));
-        byte[] second = dublin.encode(dublin.update(counter -> counter.decrement(2)));
-        madrid.receiveEncoded(second); // messages may arrive in any order
-        madrid.receiveEncoded(first);
-        System.out.println(madrid.object().value()); // prints 3
+        dublin.merge(madrid);
+        IO.println(dublin.value()); // prints 6
+        dublin.merge(madrid); // a second merge counts nothing twice
+        IO.println(dublin.value()); // prints 6
         // end
     }
 
     static void reset() {
-        // snippet: counters-reset
         var dublin = new ResettableCounter();
         dublin.increment(5);
         var madrid = dublin.fork();
 
         dublin.reset(); // cancels the 5
         madrid.increment(2);
-        System.out.println(dublin.merge(madrid).value()); // prints 2
-        // end
+        IO.println(dublin.merge(madrid).value()); // prints 2
     }
 
     static void forEachKey() {
@@ -63,8 +51,41 @@ public class Counters {
 
         dublin.increment("tea", 2);
         madrid.increment("tea", 1);
-        System.out.println(dublin.merge(madrid).get("tea")); // prints 3
+        IO.println(dublin.merge(madrid).get("tea")); // prints 3
         // end
+    }
+
+    static void set() {
+        try (Replica replica = Replica.builder("dublin").open();
+                Replica other = Replica.builder("madrid").open()) {
+            replica.counter("stock").increment(37);
+            replica.deltasSince(other.version()).forEach(other::receive);
+            setToForty(replica);
+            IO.println(replica.counter("stock").value()); // prints 40
+
+            setToForty(other); // concurrently, so the difference is added twice
+            other.deltasSince(replica.version()).forEach(replica::receive);
+            IO.println(replica.counter("stock").value()); // prints 43
+        }
+    }
+
+    static void setToForty(Replica replica) {
+        // snippet: counters-set
+        replica.update(tx -> {
+            var stock = tx.counter("stock");
+            stock.increment(40 - stock.value());
+        });
+        // end
+    }
+
+    static void money() {
+        try (Replica replica = Replica.builder("dublin").open()) {
+            // snippet: counters-money
+            var revenue = replica.counter("revenue/EUR");
+            revenue.increment(new BigDecimal("19.99").movePointRight(2).longValueExact());
+            IO.println(BigDecimal.valueOf(revenue.value(), 2)); // prints 19.99
+            // end
+        }
     }
 
     static void rights() {

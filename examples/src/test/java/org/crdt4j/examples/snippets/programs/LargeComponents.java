@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicatedDocument;
 
 public class LargeComponents {
     public static void main(String[] arguments) {
@@ -13,13 +12,13 @@ public class LargeComponents {
             // snippet: records-path
             record Poll(String question, @MergeByKey Map<String, String> answers) {}
 
-            ReplicatedDocument poll = replica.document("poll/lunch");
+            var poll = replica.document("poll/lunch");
             poll.write(new Poll("Where?", Map.of()));
             poll.updateIfPresent(it -> it.at("answers", "ann").assign("canteen"));
             Optional<String> ofAnn = poll.read(it -> it.at("answers", "ann").value());
-            System.out.println(ofAnn.orElseThrow()); // prints canteen
+            IO.println(ofAnn.orElseThrow()); // prints canteen
             // end
-            System.out.println(poll.read(Poll.class).answers()); // prints {ann=canteen}
+            IO.println(poll.read(Poll.class).answers()); // prints {ann=canteen}
         }
     }
 }

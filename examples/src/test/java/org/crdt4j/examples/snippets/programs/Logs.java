@@ -2,42 +2,28 @@
 package org.crdt4j.examples.snippets.programs;
 
 import java.time.Instant;
+import org.crdt4j.log.CausalLog;
 import org.crdt4j.log.Reservations;
-import org.crdt4j.op.OpCausalLog;
-import org.crdt4j.op.OpReplica;
-import org.crdt4j.replica.Replica;
 import org.crdt4j.sketch.DistinctCount;
 
 public class Logs {
     public static void main(String[] arguments) {
-        inReplicas();
-        asOperations();
+        twoCopies();
         reservations();
         visitors();
     }
 
-    static void inReplicas() {
-        // snippet: logs-replica
-        try (Replica dublin = Replica.builder("dublin").open();
-                Replica madrid = Replica.builder("madrid").open()) {
-            dublin.causalLog("chat").append("Lunch?");
-            dublin.deltasSince(madrid.version()).forEach(madrid::receive);
+    static void twoCopies() {
+        // snippet: logs-first
+        Instant noon = Instant.parse("2025-03-01T12:00:00Z");
+        var dublin = new CausalLog<String>(); // from org.crdt4j.log
+        dublin.append("Lunch?", noon); // append("Lunch?") would read the clock
+        var madrid = dublin.fork(); // an independent copy
 
-            madrid.causalLog("chat").append("Yes");
-            madrid.deltasSince(dublin.version()).forEach(dublin::receive);
-            System.out.println(dublin.causalLog("chat").snapshot()); // prints [Lunch?, Yes]
-        }
-        // end
-    }
+        dublin.append("At one?", noon.plusSeconds(20));
+        madrid.append("Yes", noon.plusSeconds(10));
 
-    static void asOperations() {
-        // snippet: logs-operations
-        var dublin = new OpReplica<>(OpCausalLog.<String>type());
-        var madrid = new OpReplica<>(OpCausalLog.<String>type());
-
-        byte[] message = dublin.encode(dublin.update(log -> log.append("Lunch?")));
-        madrid.receiveEncoded(message);
-        System.out.println(madrid.object().value()); // prints [Lunch?]
+        IO.println(dublin.merge(madrid).value()); // prints [Lunch?, Yes, At one?]
         // end
     }
 
@@ -53,7 +39,7 @@ public class Logs {
         dublin.merge(madrid);
 
         var unserved = dublin.compensations(noon.plusSeconds(60)); // no older event will arrive
-        System.out.println(unserved.get(0).reservation().units()); // prints 2
+        IO.println(unserved.getFirst().reservation().units()); // prints 2
         // end
     }
 
@@ -65,7 +51,7 @@ public class Logs {
         dublin.add("ann");
         madrid.add("ann");
         madrid.add("bob");
-        System.out.println(dublin.merge(madrid).value()); // prints 2
+        IO.println(dublin.merge(madrid).value()); // prints 2
         // end
     }
 }

@@ -18,11 +18,10 @@ public class Outline {
             outline.update(tree -> tree.addAfter("book", "drive", "Book a room"));
             outline.update(tree -> tree.moveBefore("book", "pack"));
             List<String> lines = outline.read(tree -> tree.children("trip"));
-            System.out.println(lines); // prints [book, pack, drive]
+            IO.println(lines); // prints [book, pack, drive]
             // end
 
             desk.deltasSince(phone.version()).forEach(phone::receive);
-            // snippet: trees-trash
             outline.update(tree -> tree.remove("pack"));
 
             // The phone is offline, and adds a line below the removed one.
@@ -31,33 +30,28 @@ public class Outline {
             phone.deltasSince(desk.version()).forEach(desk::receive);
 
             List<TreeNode<String, String>> trash = outline.read(MovableTree::removed);
-            System.out.println(trash.stream().map(TreeNode::id).toList()); // prints [pack, boots]
+            IO.println(trash.stream().map(TreeNode::id).toList()); // prints [pack, boots]
 
             outline.update(tree -> tree.restore("pack"));
             List<TreeNode<String, String>> all = outline.read(MovableTree::value);
-            System.out.println(all.stream().map(TreeNode::id).toList()); // prints [trip, book, pack, boots, drive]
-            // end
+            IO.println(all.stream().map(TreeNode::id).toList()); // prints [trip, book, pack, boots, drive]
 
-            // snippet: trees-listener
             outline.onChange(event -> {
                 for (var moved : event.change().moved()) {
-                    System.out.println(moved.id() + " has moved"); // prints drive has moved
+                    IO.println(moved.id() + " has moved"); // prints drive has moved
                 }
             });
             outline.update(tree -> tree.move("drive", "trip", 0));
-            // end
 
             outline.update(tree -> tree.remove("book"));
-            // snippet: trees-gone
             desk.update(tx -> {
                 var inTransaction = tx.operations("outline", MovableTree.<String, String>type());
                 if (inTransaction.read(tree -> tree.contains("book"))) {
                     inTransaction.update(tree -> tree.rename("book", "Book a hotel"));
                 }
             });
-            // end
             boolean isBack = outline.read(tree -> tree.contains("book"));
-            System.out.println(isBack); // prints false
+            IO.println(isBack); // prints false
         }
     }
 }

@@ -26,7 +26,7 @@ public class Pantry {
         try (Replica replica = Replica.builder("eu").codec(CODEC).open()) {
             ReplicatedMap<String, Item> shelves = replica.map("shelves");
             shelves.put("top", new Item("tea", 2, Size.SMALL));
-            System.out.println(shelves.snapshot()); // prints {top=Item[name=tea, amount=2, size=SMALL]}
+            IO.println(shelves.snapshot()); // prints {top=Item[name=tea, amount=2, size=SMALL]}
         }
     }
 }

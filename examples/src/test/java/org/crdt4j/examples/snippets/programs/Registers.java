@@ -1,46 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
+import java.time.Instant;
 import java.util.TreeSet;
-import org.crdt4j.flag.EnableWinsFlag;
-import org.crdt4j.op.OpLastWriterWinsRegister;
-import org.crdt4j.op.OpReplica;
+import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.register.StageRegister;
 import org.crdt4j.register.Stages;
-import org.crdt4j.replica.Replica;
 
 public class Registers {
     public static void main(String[] arguments) {
-        inReplicas();
-        asOperations();
+        twoCopies();
         bothValues();
         stages();
-        flag();
     }
 
-    static void inReplicas() {
-        // snippet: registers-replica
-        try (Replica dublin = Replica.builder("dublin").open();
-                Replica madrid = Replica.builder("madrid").open()) {
-            dublin.register("language").assign("en");
-            dublin.flag("maintenance").enable();
+    static void twoCopies() {
+        // snippet: registers-first
+        var dublin = new LastWriterWinsRegister<String>(); // from org.crdt4j.register
+        var madrid = dublin.fork(); // an independent copy
 
-            dublin.deltasSince(madrid.version()).forEach(madrid::receive);
-            System.out.println(madrid.register("language").value()); // prints Optional[en]
-            System.out.println(madrid.flag("maintenance").isEnabled()); // prints true
-        }
-        // end
-    }
+        Instant noon = Instant.parse("2025-03-01T12:00:00Z");
+        dublin.assign("en", noon); // assign("en") would read the clock
+        madrid.assign("es", noon.plusSeconds(1));
 
-    static void asOperations() {
-        // snippet: registers-operations
-        var dublin = new OpReplica<>(OpLastWriterWinsRegister.<String>type());
-        var madrid = new OpReplica<>(OpLastWriterWinsRegister.<String>type());
-
-        byte[] message = dublin.encode(dublin.update(register -> register.assign("en")));
-        madrid.receiveEncoded(message);
-        System.out.println(madrid.object().value()); // prints Optional[en]
+        IO.println(dublin.merge(madrid).value()); // prints Optional[es]
         // end
     }
 
@@ -52,9 +36,9 @@ public class Registers {
         madrid.assign("es");
 
         dublin.merge(madrid);
-        System.out.println(new TreeSet<>(dublin.value())); // prints [en, es]
+        IO.println(new TreeSet<>(dublin.value())); // prints [en, es]
         dublin.assign("es"); // replaces both values
-        System.out.println(madrid.merge(dublin).value()); // prints [es]
+        IO.println(madrid.merge(dublin).value()); // prints [es]
         // end
     }
 
@@ -69,19 +53,7 @@ public class Registers {
 
         dublin.advance("packed");
         madrid.advance("cancelled");
-        System.out.println(dublin.merge(madrid).value()); // prints disputed
-        // end
-    }
-
-    static void flag() {
-        // snippet: registers-flag
-        var dublin = new EnableWinsFlag();
-        dublin.enable();
-        var madrid = dublin.fork();
-
-        dublin.disable();
-        madrid.enable(); // Dublin has not seen this call
-        System.out.println(dublin.merge(madrid).isEnabled()); // prints true
+        IO.println(dublin.merge(madrid).value()); // prints disputed
         // end
     }
 }

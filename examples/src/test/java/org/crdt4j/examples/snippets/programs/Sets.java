@@ -2,43 +2,27 @@
 package org.crdt4j.examples.snippets.programs;
 
 import java.util.Set;
-import org.crdt4j.op.OpAddWinsSet;
-import org.crdt4j.op.OpReplica;
-import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicatedSet;
+import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.set.ConfirmationSet;
 
 public class Sets {
     public static void main(String[] arguments) {
-        inReplicas();
-        asOperations();
+        twoCopies();
         confirmations();
     }
 
-    static void inReplicas() {
-        // snippet: sets-replica
-        try (Replica dublin = Replica.builder("dublin").open();
-                Replica madrid = Replica.builder("madrid").open()) {
-            ReplicatedSet<String> inDublin = dublin.set("cart");
-            ReplicatedSet<String> inMadrid = madrid.set("cart");
-            inDublin.add("tea");
-            inDublin.remove("tea");
-            inMadrid.add("tea");
+    static void twoCopies() {
+        // snippet: sets-first
+        var dublin = new AddWinsSet<String>(); // from org.crdt4j.set
+        dublin.add("tea");
+        dublin.add("milk");
+        var madrid = dublin.fork(); // an independent copy
 
-            dublin.deltasSince(madrid.version()).forEach(madrid::receive);
-            System.out.println(inMadrid.snapshot()); // prints [tea]
-        }
-        // end
-    }
+        dublin.remove("tea");
+        dublin.remove("milk");
+        madrid.add("tea");
 
-    static void asOperations() {
-        // snippet: sets-operations
-        var dublin = new OpReplica<>(OpAddWinsSet.<String>type());
-        var madrid = new OpReplica<>(OpAddWinsSet.<String>type());
-
-        byte[] message = dublin.encode(dublin.update(set -> set.add("tea")));
-        madrid.receiveEncoded(message);
-        System.out.println(madrid.object().value()); // prints [tea]
+        IO.println(dublin.merge(madrid).value()); // prints [tea]
         // end
     }
 
@@ -50,7 +34,7 @@ public class Sets {
 
         dublin.confirm("eu");
         madrid.confirm("us");
-        System.out.println(dublin.merge(madrid).isConfirmed()); // prints true
+        IO.println(dublin.merge(madrid).isConfirmed()); // prints true
         // end
     }
 }

@@ -2,41 +2,25 @@
 package org.crdt4j.examples.snippets.programs;
 
 import java.util.List;
-import org.crdt4j.op.OpReplica;
-import org.crdt4j.op.OpText;
-import org.crdt4j.replica.Replica;
 import org.crdt4j.sequence.MovableList;
+import org.crdt4j.sequence.Text;
 
 public class Texts {
     public static void main(String[] arguments) {
-        inReplicas();
-        asOperations();
+        twoCopies();
         moves();
     }
 
-    static void inReplicas() {
-        // snippet: texts-replica
-        try (Replica dublin = Replica.builder("dublin").open();
-                Replica madrid = Replica.builder("madrid").open()) {
-            dublin.text("notes").append("Buy tea");
-            dublin.deltasSince(madrid.version()).forEach(madrid::receive);
+    static void twoCopies() {
+        // snippet: texts-first
+        var dublin = new Text(); // from org.crdt4j.sequence
+        dublin.append("Hello world");
+        var madrid = dublin.fork(); // an independent copy
 
-            dublin.text("notes").insert(4, "green ");
-            madrid.text("notes").append(" today");
-            dublin.deltasSince(madrid.version()).forEach(madrid::receive);
-            System.out.println(madrid.text("notes")); // prints Buy green tea today
-        }
-        // end
-    }
+        dublin.insert(5, ",");
+        madrid.replace(6, 11, "Madrid");
 
-    static void asOperations() {
-        // snippet: texts-operations
-        var dublin = new OpReplica<>(OpText.type());
-        var madrid = new OpReplica<>(OpText.type());
-
-        byte[] message = dublin.encode(dublin.update(text -> text.append("Hello")));
-        madrid.receiveEncoded(message);
-        System.out.println(madrid.object().value()); // prints Hello
+        IO.println(dublin.merge(madrid).value()); // prints Hello, Madrid
         // end
     }
 
@@ -48,7 +32,7 @@ public class Texts {
 
         dublin.move(2, 0);
         madrid.set(2, "eat out");
-        System.out.println(dublin.merge(madrid).value()); // prints [eat out, shop, cook]
+        IO.println(dublin.merge(madrid).value()); // prints [eat out, shop, cook]
         // end
     }
 }

@@ -1,25 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets.programs;
 
+import java.util.List;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicatedRegister;
 
 public class TicketsSold {
     public static void main(String[] arguments) {
-        try (Replica dublin = Replica.builder("dublin").open();
-                Replica madrid = Replica.builder("madrid").open()) {
-            sellOne(dublin);
-            sellOne(madrid); // before it has heard of the sale in Dublin
-            madrid.deltasSince(dublin.version()).forEach(dublin::receive);
+        // snippet: types-choice
+        try (var dublin = Replica.builder("dublin").open(); // from org.crdt4j.replica
+                var madrid = Replica.builder("madrid").open()) {
+            for (var shop : List.of(dublin, madrid)) { // each shop sells one ticket
+                var register = shop.<Integer>register("sold-as-register");
+                register.assign(register.value().orElse(0) + 1);
+                shop.counter("sold-as-counter").increment();
+            }
+            madrid.deltasSince(dublin.version()).forEach(dublin::receive); // a node does this for you
 
-            System.out.println(dublin.register("sold-as-register").value()); // prints Optional[1]
-            System.out.println(dublin.counter("sold-as-counter").value()); // prints 2
+            IO.println(dublin.register("sold-as-register").value()); // prints Optional[1]
+            IO.println(dublin.counter("sold-as-counter").value()); // prints 2
         }
-    }
-
-    static void sellOne(Replica shop) {
-        ReplicatedRegister<Integer> register = shop.register("sold-as-register");
-        register.assign(register.value().orElse(0) + 1);
-        shop.counter("sold-as-counter").increment();
+        // end
     }
 }
