@@ -51,7 +51,7 @@ export function sidebar(folder) {
   const lateEvents = take(page => late.includes(page)).map(item);
   const library = take(page => /^(index\.md|docs\/[^/]+)$/.test(page)).map(item);
   const reference = folderItems('docs/reference');
-  const releases = folderItems('docs/releases').reverse();
+  const releases = folderItems('docs/releases');
   library.push(...folderItems('docs'), group('Reference', reference), group('Examples', folderItems('examples')));
   library.push(...take(page => ['SECURITY.md', 'CHANGELOG.md'].includes(page)).map(item), group('Earlier releases', releases));
   return [

@@ -77,10 +77,12 @@ test('the navigation follows the table of contents, and has the pages that it la
   const folder = folderWith(context, {
     'docs/index.md': '# Manual\n| [c](guide/c.md), [b](guide/b.md) |\n| [l](guide/late-events.md), [r](guide/rides.md) |\n',
     'docs/extensions/index.md': '# Extensions\n| none |\n',
+    'docs/releases/1.0.0.md': '# 1.0.0',
     ...Object.fromEntries(['a', 'b', 'c', 'late-events', 'rides'].map(name => [`docs/guide/${name}.md`, `# ${name}`])),
   });
   const [library, lateEvents] = sidebar(folder);
   const titles = group => group.items.map(item => item.text);
   assert.deepEqual(titles(library.items.find(item => item.text === 'Guides')), ['c', 'b', 'a']);
   assert.deepEqual(titles(lateEvents), ['late-events', 'rides']);
+  assert.deepEqual(titles(library.items.at(-1)), ['1.0.0']);
 });

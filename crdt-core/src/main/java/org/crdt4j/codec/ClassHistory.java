@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The history also applies where the record is read from or written to a document. There a component keeps the field with its first name,
  * and paths, plain values and change reports use that name. Put {@link #inDocuments} before the changes of such a record; a document refuses a record whose history has changes and lacks that call.
  *
- * <p>For a plain class, only {@link #renamed} is possible. Its fields have names like {@code Customer.city}, with the simple name of the
+ * <p>For an ordinary class, only {@link #renamed} is possible. Its fields have names like {@code Customer.city}, with the simple name of the
  * declaring class, so renaming a superclass is a change too.
  *
  * <p>Immutable.
@@ -36,6 +36,26 @@ import org.jspecify.annotations.Nullable;
  * <p>Replicas detect undeclared changes when they exchange digests: {@code Reaction.refusals()} names the class, and {@code
  * stats().refused()} counts an {@code IncompatibleTypeException}. Pushes over your own transport that precede the first digest pass
  * unchecked. The messages of {@code deltasSince} and {@code messagesSince} describe their own classes.
+ *
+ * <p>Two versions conflict if a component has changed its position, if a position has another name that no history declares, or if a class
+ * has changed its number. It is a known fault that a conflict is not detected in these cases:
+ *
+ * <ul>
+ *   <li>The data is in the bytes of a {@code DeltaEncoder}, or of {@code encode} with a {@code WireFormat} instead of a type.
+ *   <li>The class is an unregistered case of a sealed type, and its values are in a list, a set or a map.
+ *   <li>The data passes through a replica that lacks the class.
+ *   <li>A replica opens its storage with classes that have changed their numbers.
+ * </ul>
+ *
+ * <p>A document stores the names and kinds of its components. It refuses a class that has lost a component with content and gained an
+ * undeclared one, or whose component has another kind than its content. If you do not need that content, remove it with {@code
+ * at(name).removeOnly(kind)}. Classes count as versions of each other only if they have the same simple name, and upload rules do not make
+ * this check. It is a known fault that a rename is not refused if the class has another name too, or if the document was written only by
+ * path, in JSON, as the initial content of a space, or by release 2.0.0 or older. The component then reads as absent, its content is kept,
+ * and {@code hiddenParts} has its path.
+ *
+ * <p>A register that holds only a default needs no migration to another kind. An older version throws for a document that has been
+ * migrated, or that has a map value of a kind that {@code valuesAs} has added.
  *
  * <p>A class that only one version has registered is no conflict. Classes that conflict have these effects:
  *

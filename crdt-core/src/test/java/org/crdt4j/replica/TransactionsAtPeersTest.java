@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** What a peer shows of a transaction, with each exception and each remedy that docs/guide/consistency.md names. */
+/** What a peer shows of a transaction, with each exception and each remedy that the Javadoc of Replica.update names. */
 final class TransactionsAtPeersTest {
 
     private record Order(String id) {}
