@@ -47,6 +47,11 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
 
     /** Returns the same immutable content as {@code snapshot()}, under the name that plain objects use. */
     public final Map<K, V> value() {
+        return frozenEntries();
+    }
+
+    /** Returns the present entries as an immutable map. */
+    Map<K, V> frozenEntries() {
         return current();
     }
 
@@ -65,6 +70,6 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
      * @param action receives each key and value; its changes to the map do not affect this iteration
      */
     public final void forEach(BiConsumer<? super K, ? super V> action) {
-        current().forEach(action);
+        frozenEntries().forEach(action);
     }
 }

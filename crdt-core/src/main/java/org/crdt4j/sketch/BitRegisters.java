@@ -67,6 +67,14 @@ final class BitRegisters implements Registers {
     }
 
     @Override
+    public void revert(int mark, Registers original) {
+        int index = mark / Long.SIZE;
+        long word = ((BitRegisters) original).words[index];
+        set += Long.bitCount(word) - Long.bitCount(words[index]);
+        words[index] = word;
+    }
+
+    @Override
     public Registers copy() {
         return new BitRegisters(shape, words.clone());
     }

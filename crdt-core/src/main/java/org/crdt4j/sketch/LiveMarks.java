@@ -57,6 +57,29 @@ final class LiveMarks {
         return grew;
     }
 
+    /**
+     * Takes back some marks, in a time that depends only on their number. Does nothing and returns false if they are registers, or have made
+     * this object change to registers.
+     *
+     * @param original has all marks of this object, except for those that are new among the added ones
+     */
+    boolean revert(Marks added, LiveMarks original) {
+        Registers theirs = original.all;
+        if (added.hasRegisters() || (all == null) != (theirs == null)) {
+            return false;
+        }
+        for (int mark : added.few()) {
+            if (all != null && theirs != null) {
+                edited(all).revert(mark, theirs);
+            } else if (!original.few.contains(mark)) {
+                few.remove(mark);
+            }
+        }
+        snapshot = null;
+        estimate = UNKNOWN;
+        return true;
+    }
+
     private boolean mark(int mark) {
         if (all != null) {
             return edited(all).mark(mark);

@@ -28,6 +28,13 @@ final class LogLogRegisters implements Registers {
         return !Arrays.equals(before, bytes());
     }
 
+    /* The highest bits of a mark are the index of its register. */
+    @Override
+    public void revert(int mark, Registers original) {
+        int index = mark >>> (Integer.SIZE - registers.getP());
+        bytes()[index] = ((LogLogRegisters) original).bytes()[index];
+    }
+
     @Override
     public Registers copy() {
         return new LogLogRegisters(bytes().clone());

@@ -3,7 +3,7 @@ package org.crdt4j.sketch;
 
 /**
  * All registers of a sketch, which replace the marks when these are too many to be kept individually. Registers of one shape form a lattice
- * and only grow. Equal if all registers are equal. Not thread-safe; must not be changed once they are in a delta.
+ * and only grow, except in a rollback. Equal if all registers are equal. Not thread-safe; must not be changed once they are in a delta.
  */
 sealed interface Registers permits LogLogRegisters, BitRegisters {
 
@@ -12,6 +12,9 @@ sealed interface Registers permits LogLogRegisters, BitRegisters {
 
     /** Adds all marks of other registers of the same shape, and returns whether that changed anything. */
     boolean merge(Registers others);
+
+    /** Gives the register that a mark can change the content that it has in other registers of the same shape. */
+    void revert(int mark, Registers original);
 
     /** Returns an independent copy. */
     Registers copy();

@@ -17,6 +17,7 @@ import org.crdt4j.crdt.OpType;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpCausalLog;
+import org.crdt4j.op.OpCounterMap;
 import org.crdt4j.op.OpGrowOnlySet;
 import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.op.OpRemoveWinsSet;
@@ -81,6 +82,7 @@ final class RolledBackOperationsTest {
             new Subject<>(OpSequence.<Integer>type(), (list, n) -> list.add(list.size() / 2, n)),
             new Subject<>(OpGrowOnlySet.<Integer>type(), OpGrowOnlySet::add),
             new Subject<>(OpTwoPhaseSet.<Integer>type(), (set, n) -> set.contains(n) ? set.remove(n) : set.add(n)),
+            new Subject<>(OpCounterMap.<Integer>type(), (map, n) -> map.increment(n, n % 3 - 1)),
             new Subject<>(OpCausalLog.<Integer>type(), OpCausalLog::append));
 
     private static TreeOperation<Integer, String> changeOfTree(MovableTree<Integer, String> tree, int node) {
