@@ -22,7 +22,7 @@ public final class Retirements {
     /* A retirement is an ordinary event of a replica that had all events of the retired one up to a number. It is never pushed, so
      * another replica covers it only after a complete answer from one that covers it. That replica then has those events too (I4 in
      * ReplicaState), and its version need not list them. No agreement and no waiting are needed: events that appear later are an entry
-     * again, until the next retirement covers them. docs/internals/design/identity.md compares this with a vote. */
+     * again, until the next retirement covers them. docs/internals/design/replica.md compares this with a vote. */
 
     /** The name of the internal object that holds the retirements. */
     public static final String OBJECT = "\u0000retired";
