@@ -118,7 +118,8 @@ final class ReaderShortageTest {
         var guarded = replica.operations("guarded", OpPnCounter.type());
         var reader = topic.reader(() -> topic.new Member(), SimulatedTopic.NAME, guarded, nanos::get);
         Semaphore end = new Semaphore(0);
-        Thread heartbeats = new Thread(end::acquireUninterruptibly, ClientThread.OF_HEARTBEATS + " | tills");
+        Thread heartbeats =
+                new Thread(end::acquireUninterruptibly, ClientThread.OF_HEARTBEATS + " | " + topic.threadSuffix);
         heartbeats.start();
         poll(reader, () -> {}); // it joins the group
         poll(reader, () -> {}); // it moves to the first offsets
