@@ -35,7 +35,7 @@ import java.lang.annotation.Target;
  * <p>A document that has stored the component as a register, a list or a movable list keeps its items, and merges them as before until
  * {@link RecordList#convert} is called.
  *
- * <p>A write of the enclosing record compares a reference for each item. After an addition, a move or a removal, the next read visits all ids.
+ * <p>A write of the enclosing record compares a reference for each item. The next read builds only the items that have changed.
  * Each such list takes two of the {@linkplain Document#MAX_DEPTH levels of nesting} of its document.
  */
 @Retention(RetentionPolicy.RUNTIME)
