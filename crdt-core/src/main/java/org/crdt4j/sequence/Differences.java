@@ -4,13 +4,7 @@ package org.crdt4j.sequence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import org.crdt4j.internal.Contents;
-import org.crdt4j.platform.ArrayComparison;
 
 /**
  * Computes the difference between two sequences.
@@ -34,62 +28,72 @@ final class Differences {
         }
     }
 
-    private final int[] one;
-    private final int[] other;
-    private final int window;
+    /** Compares the elements of two sequences. */
+    interface Comparison {
+
+        boolean areSame(int index, int otherIndex);
+
+        /** Returns places at which a range with too many differences can be divided. */
+        List<Matches.Match> matchesIn(Hunk range);
+    }
+
+    /** Two sequences of numbers; {@code window} is how many equal ones in a row are unlikely to be a coincidence. */
+    static final class Numbers implements Comparison {
+
+        private final int[] one;
+        private final int[] other;
+        private final int window;
+
+        Numbers(int[] one, int[] other, int window) {
+            this.one = one;
+            this.other = other;
+            this.window = window;
+        }
+
+        @Override
+        public boolean areSame(int index, int otherIndex) {
+            return one[index] == other[otherIndex];
+        }
+
+        @Override
+        public List<Matches.Match> matchesIn(Hunk range) {
+            return Matches.in(one, other, range, window);
+        }
+    }
+
+    private final Comparison elements;
     private final List<Hunk> hunks = new ArrayList<>();
 
-    private Differences(int[] one, int[] other, int window) {
-        this.one = one;
-        this.other = other;
-        this.window = window;
+    private Differences(Comparison elements) {
+        this.elements = elements;
     }
 
     /** Returns the ranges in which two lists differ, ascending and not adjacent. */
     static List<Hunk> between(List<?> one, List<?> other) {
-        Map<Object, Integer> numbers = new HashMap<>();
-        return between(numbered(one, numbers), numbered(other, numbers), 1);
+        return in(new Hunk(0, one.size(), 0, other.size()), new ListComparison(one, other));
     }
 
     /** The same for lists with equal items, where many differences are equally short: prefers the one that keeps items at their indexes. */
     static List<Hunk> inPlace(List<?> one, List<?> other) {
-        int start = commonStart(one, other);
-        Map<Object, Integer> numbers = new HashMap<>();
-        int[] first = numbered(one.subList(start, one.size()), numbers);
-        int[] second = numbered(other.subList(start, other.size()), numbers);
-        List<Hunk> shortest = between(first, second, 1);
-        List<Hunk> byIndex = byIndex(first, second);
-        List<Hunk> hunks = removedBy(byIndex) <= removedBy(shortest) ? byIndex : shortest;
-        hunks.replaceAll(
-                hunk -> new Hunk(start + hunk.from, start + hunk.to, start + hunk.otherFrom, start + hunk.otherTo));
-        return hunks;
+        Comparison elements = new ListComparison(one, other);
+        List<Hunk> shortest = in(new Hunk(0, one.size(), 0, other.size()), elements);
+        List<Hunk> byIndex = shortest.isEmpty() ? shortest : byIndex(one.size(), other.size(), elements);
+        return removedBy(byIndex) <= removedBy(shortest) ? byIndex : shortest;
     }
 
-    private static int commonStart(List<?> one, List<?> other) {
-        Iterator<?> first = one.iterator();
-        Iterator<?> second = other.iterator();
-        int length = 0;
-        while (first.hasNext()
-                && second.hasNext()
-                && Objects.equals(Contents.keyOf(first.next()), Contents.keyOf(second.next()))) {
-            length++;
-        }
-        return length;
-    }
-
-    private static List<Hunk> byIndex(int[] one, int[] other) {
+    private static List<Hunk> byIndex(int length, int otherLength, Comparison elements) {
         List<Hunk> hunks = new ArrayList<>();
         int from = 0;
-        for (int index = 0; index < Math.min(one.length, other.length); index++) {
-            if (one[index] == other[index]) {
+        for (int index = 0; index < Math.min(length, otherLength); index++) {
+            if (elements.areSame(index, index)) {
                 if (from < index) {
                     hunks.add(new Hunk(from, index, from, index));
                 }
                 from = index + 1;
             }
         }
-        if (from < Math.max(one.length, other.length)) {
-            hunks.add(new Hunk(from, one.length, from, other.length));
+        if (from < Math.max(length, otherLength)) {
+            hunks.add(new Hunk(from, length, from, otherLength));
         }
         return hunks;
     }
@@ -98,17 +102,15 @@ final class Differences {
         return hunks.stream().mapToInt(hunk -> hunk.to - hunk.from).sum();
     }
 
-    /** The same for numbers; {@code window} is how many equal ones in a row are unlikely to be a coincidence. */
+    /** The same for {@link Numbers}. */
     static List<Hunk> between(int[] one, int[] other, int window) {
-        Differences differences = new Differences(one, other, window);
-        differences.compare(new Hunk(0, one.length, 0, other.length), DEPTH);
-        return differences.joined();
+        return in(new Hunk(0, one.length, 0, other.length), new Numbers(one, other, window));
     }
 
-    private static int[] numbered(List<?> elements, Map<Object, Integer> numbers) {
-        return elements.stream()
-                .mapToInt(element -> numbers.computeIfAbsent(Contents.keyOf(element), key -> numbers.size()))
-                .toArray();
+    private static List<Hunk> in(Hunk whole, Comparison elements) {
+        Differences differences = new Differences(elements);
+        differences.compare(whole, DEPTH);
+        return differences.joined();
     }
 
     private void compare(Hunk whole, int depth) {
@@ -122,7 +124,7 @@ final class Differences {
             trace(range, reached).forEach(this::add);
             return;
         }
-        List<Matches.Match> matches = depth == 0 ? List.of() : Matches.in(one, other, range, window);
+        List<Matches.Match> matches = depth == 0 ? List.of() : elements.matchesIn(range);
         if (matches.isEmpty()) {
             add(range);
             return;
@@ -140,11 +142,11 @@ final class Differences {
     private Hunk trimmed(Hunk range) {
         int least = Math.min(range.to - range.from, range.otherTo - range.otherFrom);
         int start = 0;
-        while (start < least && one[range.from + start] == other[range.otherFrom + start]) {
+        while (start < least && elements.areSame(range.from + start, range.otherFrom + start)) {
             start++;
         }
         int end = 0;
-        while (end < least - start && one[range.to - 1 - end] == other[range.otherTo - 1 - end]) {
+        while (end < least - start && elements.areSame(range.to - 1 - end, range.otherTo - 1 - end)) {
             end++;
         }
         return new Hunk(range.from + start, range.to - end, range.otherFrom + start, range.otherTo - end);
@@ -171,7 +173,7 @@ final class Differences {
                 boolean isInsert = diagonal == -count || (diagonal != count && furthest[at - 1] < furthest[at + 1]);
                 int x = isInsert ? furthest[at + 1] : furthest[at - 1] + 1;
                 int y = x - diagonal + shift;
-                while (x < range.to && y < range.otherTo && one[x] == other[y]) {
+                while (x < range.to && y < range.otherTo && elements.areSame(x, y)) {
                     x++;
                     y++;
                 }
@@ -232,7 +234,10 @@ final class Differences {
     }
 
     private boolean canMoveLeft(Hunk hunk, int by) {
-        return hunk.isOneSided()
-                && ArrayComparison.equals(one, hunk.to - by, hunk.to, other, hunk.otherTo - by, hunk.otherTo);
+        boolean isSame = hunk.isOneSided();
+        for (int back = 1; isSame && back <= by; back++) {
+            isSame = elements.areSame(hunk.to - back, hunk.otherTo - back);
+        }
+        return isSame;
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,8 +16,10 @@ import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.crdt4j.replica.RecordChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
+import org.crdt4j.replica.ReplicatedTable;
 import org.junit.jupiter.api.Test;
 
 /** The bytes that an update of a record allocates, without those of the application's new record. */
@@ -115,6 +118,47 @@ final class RecordCostsTest {
     }
 
     @Test
+    void readAfterManyChanges_buildsOnlyTheirEntries() {
+        Map<String, String> answers = new HashMap<>();
+        IntStream.range(0, 5 * ITEMS).forEach(key -> answers.put("key " + key, "none"));
+        Document document = new Document();
+        document.write(new Poll(answers));
+        Poll first = document.read(Poll.class);
+        IntStream.range(0, 100)
+                .forEach(key -> document.at("answers", "key " + key).assign("yes"));
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        Poll second = document.read(Poll.class);
+        long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+        assertTrue(bytes < 1_000_000, bytes + " bytes");
+        assertEquals(
+                List.of("none", "yes"),
+                List.of(first.answers().get("key 9"), second.answers().get("key 9")));
+    }
+
+    @Test
+    void reportToATablesListener_buildsOneEntry() {
+        try (Replica replica = Replica.builder("a").open()) {
+            ReplicatedTable<Integer, Poll> polls = replica.table("polls", Integer.class, Poll.class);
+            polls.at(1).create(poll());
+            List<RecordChange<Poll>> changes = new ArrayList<>();
+            polls.onChange((_, change) -> changes.add(change));
+            assertBytes(40_000, turn -> {
+                String key = "line " + turn;
+                replica.document("polls/1").update(it -> it.at("answers", key).assign("yes"));
+                RecordChange<Poll> change = changes.removeFirst();
+                assertEquals("none", change.before().orElseThrow().answers().get(key));
+                assertEquals("yes", change.after().orElseThrow().answers().get(key));
+            });
+        }
+    }
+
+    @Test
+    void dropOfTheFirstValueAndANewLastOne_copyOnlyReferences() {
+        assertAtMost(170_000, version -> new Notes(lines(version).subList(version, ITEMS + version)));
+    }
+
+    @Test
     void movedItem_namesNoOtherItem() {
         assertEditOfComments(110_000, (comments, turn) -> comments.add(900, comments.remove(turn)));
     }
@@ -169,7 +213,7 @@ final class RecordCostsTest {
 
     @Test
     void newLastValueOfAList_comparesOnlyTheEnds() {
-        assertAtMost(390_000, version -> new Notes(lines(version)));
+        assertAtMost(160_000, version -> new Notes(lines(version)));
     }
 
     @Test
