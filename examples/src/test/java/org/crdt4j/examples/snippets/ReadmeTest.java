@@ -30,7 +30,7 @@ final class ReadmeTest {
                 .redirectErrorStream(true)
                 .start();
         try (var output = process.inputReader()) {
-            assertEquals(List.of("Task[title=Fix the roof, done=true, votes=2]"), output.readAllLines());
+            assertEquals(List.of("Task[id=t1, title=Fix the roof, done=true, votes=2]"), output.readAllLines());
         }
         assertEquals(0, process.waitFor());
     }
