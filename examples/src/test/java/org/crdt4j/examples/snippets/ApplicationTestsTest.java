@@ -51,7 +51,6 @@ class ApplicationTestsTest {
         }
     }
 
-    // snippet: test-nodes
     final InMemoryNetwork network = new InMemoryNetwork(new Random(7));
     final AtomicLong nanos = new AtomicLong();
 
@@ -76,6 +75,7 @@ class ApplicationTestsTest {
                 GossipNode third = start(asia, second.address().toString())) {
             assertTrue(third.awaitPeers(2, limit));
 
+            // snippet: test-nodes
             network.cutOff(third.address());
             eu.expiringMap("workers").put("eu-1", "idle", Duration.ofMinutes(5));
             assertTrue(us.await(eu.version(), limit));
@@ -87,7 +87,7 @@ class ApplicationTestsTest {
 
             nanos.addAndGet(Duration.ofMinutes(6).toNanos());
             assertEquals(0, asia.expiringMap("workers").size());
+            // end
         }
     }
-    // end
 }

@@ -18,11 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Sessions that an application keeps in a replica by itself. The methods {@code open}, {@code logOut} and {@code userOfRequest} are
- * the code to copy. The tests show that this logout holds, and that two simpler ones do not. A mark inside the session is not enough
- * either, since it can expire while the rest comes back.
- */
+/** The logout of the page on expiry, and the two simpler ones that the page warns of. */
 final class LogoutTest {
 
     private static final Optional<String> ANN = Optional.of("ann");
@@ -31,6 +27,7 @@ final class LogoutTest {
     private final Replica east = open(builder(1));
     private final Replica west = open(builder(2));
 
+    // snippet: logout
     Replica open(ReplicaBuilder builder) {
         return builder.timeToLive("session/", Duration.ofMinutes(30))
                 .timeToLive("ended/", Duration.ofDays(7))
@@ -51,6 +48,7 @@ final class LogoutTest {
         session.put("seen", now.toString()); // renews the time to live
         return user;
     }
+    // end
 
     private ReplicaBuilder builder(int number) {
         return Replica.builder("shop-" + number)
