@@ -1,36 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.command;
 
+import java.util.function.Function;
+import org.crdt4j.benchmarks.report.Cell;
+
 /**
- * The extent of the measurement of one benchmark at one size.
+ * How long JMH measures one cell.
  *
- * @param forks JVMs, one after the other; 0 means this one
- * @param warmups warm-up iterations, which are not counted
- * @param iterations measured iterations
- * @param millis the length of an iteration in milliseconds, at least one invocation
- * @param heapMiB heap of a JVM, touched beforehand
+ * @param forks the number of JVMs, or 0 to run in this one
+ * @param warmUps the iterations that do not count
+ * @param iterations the iterations that count
+ * @param millis the length of an iteration
+ * @param heapMiB the heap of each JVM
  */
-record Effort(int forks, int warmups, int iterations, int millis, int heapMiB) {
+public record Effort(int forks, int warmUps, int iterations, int millis, int heapMiB) {
 
-    /** The time to start a JVM with JMH, in seconds. */
-    private static final double START = 0.8;
-    /** The time to touch a GiB of heap, in seconds. */
-    private static final double TOUCH = 0.1;
-
-    /** Once, in this process. */
+    /** Only shows that a benchmark runs. */
     static final Effort SMOKE = new Effort(0, 0, 1, 5, 0);
 
-    Effort withHeap(int newHeapMiB) {
-        return forks == 0 ? this : new Effort(forks, warmups, iterations, millis, newHeapMiB);
-    }
-
-    Effort withWarmupTimes(int factor) {
-        return new Effort(forks, factor * warmups, iterations, millis, heapMiB);
-    }
-
-    /** Returns the estimated time for short invocations, without the preparation of the data. */
-    double seconds() {
-        return Math.max(1, forks) * (warmups + iterations) * millis / 1000.0
-                + forks * (START + TOUCH * heapMiB / 1024.0);
+    /** Returns the usual effort for a published figure: three JVMs with three iterations of a second. Plain Java warms up for 2 s. */
+    public static Function<Cell, Effort> warmingUp(int seconds) {
+        return cell -> new Effort(3, cell.contender().equals(Cell.FLOOR) ? 2 : seconds, 3, 1_000, 1_024);
     }
 }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.support.WorkingDirectory;
 import org.crdt4j.benchmarks.text.Recording;
@@ -36,9 +35,9 @@ public final class DocumentsProbe {
     record Extent(List<String> sessions, int moves, Duration warmUp, Duration turn, int turns) {}
 
     /** A job of this library, and the name that {@code rivals.js} has for it. */
-    private record Job(Measure measure, Runnable ours, String name) {}
+    private record Job(String measure, Runnable ours, String name) {}
 
-    private record Place(Measure measure, String library) {}
+    private record Place(String measure, String library) {}
 
     private final JsonArray entries = new JsonArray();
     private final Rivals rivals;
@@ -73,28 +72,25 @@ public final class DocumentsProbe {
         int size = session.patches().size();
         List<String> libraries = List.of(LORO, YJS);
         OurDocuments.SavedText saved = OurDocuments.save(session);
-        entries.add(Results.entry(Measure.SESSION_BYTES, size, OURS, saved.state().length));
+        entries.add(Results.entry("session-bytes", size, OURS, saved.state().length));
         for (String library : libraries) {
-            entries.add(Results.entry(Measure.SESSION_BYTES, size, library, rivals.save(library, "text", session)));
+            entries.add(Results.entry("session-bytes", size, library, rivals.save(library, "text", session)));
         }
         compare(
                 size,
                 libraries,
-                new Job(Measure.SESSION_REPLAY, () -> OurDocuments.replay(session), "replay"),
-                new Job(Measure.SESSION_EVENTS, () -> OurDocuments.replayAsEvents(session), "replayAsEvents"),
-                new Job(Measure.SESSION_LOAD, () -> OurDocuments.load(saved, session), "load"),
-                new Job(Measure.SESSION_MERGE, () -> OurDocuments.loadAndMerge(saved, session), "loadAndMerge"));
+                new Job("session-replay", () -> OurDocuments.replay(session), "replay"),
+                new Job("session-events", () -> OurDocuments.replayAsEvents(session), "replayAsEvents"),
+                new Job("session-load", () -> OurDocuments.load(saved, session), "load"),
+                new Job("session-merge", () -> OurDocuments.loadAndMerge(saved, session), "loadAndMerge"));
     }
 
     private void tree(TreeMoves moves) throws IOException {
         int size = moves.moved().size();
         byte[] saved = OurDocuments.saveTree(moves);
-        entries.add(Results.entry(Measure.MOVED_TREE_BYTES, size, OURS, saved.length));
-        entries.add(Results.entry(Measure.MOVED_TREE_BYTES, size, LORO, rivals.save(LORO, "tree", moves)));
-        compare(
-                size,
-                List.of(LORO),
-                new Job(Measure.MOVED_TREE_LOAD, () -> OurDocuments.loadTree(saved, moves), "load"));
+        entries.add(Results.entry("moved-tree-bytes", size, OURS, saved.length));
+        entries.add(Results.entry("moved-tree-bytes", size, LORO, rivals.save(LORO, "tree", moves)));
+        compare(size, List.of(LORO), new Job("moved-tree-load", () -> OurDocuments.loadTree(saved, moves), "load"));
     }
 
     /* Each turn has all jobs. They share most of their code, so a job that had its turns first would pay for the compiler alone. */

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.Replica;
@@ -88,7 +87,7 @@ public final class RecordsProbe {
         long before = GraphStats.parseInstance(holder, keys).totalSize();
         keys.forEach(write);
         long after = GraphStats.parseInstance(holder, keys).totalSize();
-        entries.add(Results.entry(Measure.RECORD_HEAP, 0, contender, (after - before) / keys.size()));
-        turns.add(Measure.RECORD_CHANGE, 0, contender, keys.size(), () -> () -> keys.forEach(change));
+        entries.add(Results.entry("record-heap", 0, contender, (after - before) / keys.size()));
+        turns.add("record-change", 0, contender, keys.size(), () -> () -> keys.forEach(change));
     }
 }

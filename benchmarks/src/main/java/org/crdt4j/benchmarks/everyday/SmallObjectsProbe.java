@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.crdt4j.benchmarks.pekko.PekkoSmallObjects;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.subject.Elements;
 import org.crdt4j.counter.PnCounter;
@@ -42,20 +41,20 @@ public final class SmallObjectsProbe {
 
     static JsonArray measure(int objects) {
         SmallObjectsProbe probe = new SmallObjectsProbe(objects);
-        probe.add(Measure.PLAIN_COUNTER_HEAP, "OURS", 0, none -> ourCounter());
-        probe.add(Measure.PLAIN_COUNTER_HEAP, "FLOOR", 0, none -> new AtomicLong(1));
-        probe.add(Measure.PLAIN_COUNTER_HEAP, "PEKKO", 0, none -> PekkoSmallObjects.counter());
-        probe.add(Measure.PLAIN_SET_HEAP, "OURS", 5, SmallObjectsProbe::ourSet);
-        probe.add(Measure.PLAIN_SET_HEAP, "FLOOR", 5, HashSet::new);
-        probe.add(Measure.PLAIN_SET_HEAP, "PEKKO", 5, PekkoSmallObjects::set);
-        probe.add(Measure.PLAIN_MAP_HEAP, "OURS", 10, SmallObjectsProbe::ourMap);
-        probe.add(Measure.PLAIN_MAP_HEAP, "FLOOR", 10, SmallObjectsProbe::plainMap);
-        probe.add(Measure.PLAIN_MAP_HEAP, "PEKKO", 10, keys -> PekkoSmallObjects.map(keys, VALUE));
+        probe.add("plain-counter-heap", "OURS", 0, none -> ourCounter());
+        probe.add("plain-counter-heap", "FLOOR", 0, none -> new AtomicLong(1));
+        probe.add("plain-counter-heap", "PEKKO", 0, none -> PekkoSmallObjects.counter());
+        probe.add("plain-set-heap", "OURS", 5, SmallObjectsProbe::ourSet);
+        probe.add("plain-set-heap", "FLOOR", 5, HashSet::new);
+        probe.add("plain-set-heap", "PEKKO", 5, PekkoSmallObjects::set);
+        probe.add("plain-map-heap", "OURS", 10, SmallObjectsProbe::ourMap);
+        probe.add("plain-map-heap", "FLOOR", 10, SmallObjectsProbe::plainMap);
+        probe.add("plain-map-heap", "PEKKO", 10, keys -> PekkoSmallObjects.map(keys, VALUE));
         return probe.entries;
     }
 
     /* Each object has its own strings, since the size of a hash trie depends on their hash codes. */
-    private void add(Measure measure, String contender, int size, Function<List<String>, Object> maker) {
+    private void add(String measure, String contender, int size, Function<List<String>, Object> maker) {
         Object[] all = IntStream.rangeClosed(0, objects)
                 .mapToObj(index -> maker.apply(strings.subList(size * index, size * (index + 1))))
                 .toArray();

@@ -9,14 +9,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 
 /** Runs jobs in turns, so that all meet the same machine. The figure of a job is the least processor time of the calling thread. */
 final class Turns {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    private record Job(Measure measure, int size, String contender, int operations, Supplier<Runnable> preparation) {}
+    private record Job(String measure, int size, String contender, int operations, Supplier<Runnable> preparation) {}
 
     private final List<Job> jobs = new ArrayList<>();
 
@@ -26,7 +25,7 @@ final class Turns {
      * @param operations the number by which its time is divided
      * @param preparation is called before each turn, and returns the work that is timed
      */
-    void add(Measure measure, int size, String contender, int operations, Supplier<Runnable> preparation) {
+    void add(String measure, int size, String contender, int operations, Supplier<Runnable> preparation) {
         jobs.add(new Job(measure, size, contender, operations, preparation));
     }
 

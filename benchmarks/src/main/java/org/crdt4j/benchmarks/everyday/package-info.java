@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The costs of bulk writes, sketches, small objects and the start of a JVM. */
+/** The heap of small objects, and the cost of a record as a document or as the value of a map. */
 @NullMarked
 package org.crdt4j.benchmarks.everyday;
 

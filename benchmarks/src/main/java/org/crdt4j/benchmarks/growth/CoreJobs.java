@@ -4,11 +4,14 @@ package org.crdt4j.benchmarks.growth;
 import static org.crdt4j.benchmarks.growth.Trial.expect;
 import static org.crdt4j.benchmarks.growth.Trial.mapOf;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,6 +21,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.document.MapKind;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
+import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.op.OpCounterMap;
 import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.replica.InMemoryStorage;
@@ -27,10 +31,11 @@ import org.crdt4j.replica.ReplicatedSet;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.set.RemoveWinsSet;
 
-/** The bulk jobs of plain objects and of replicas. */
-final class CoreJobs {
+/** The bulk jobs of standalone CRDTs, of replicas and of gossip. */
+public final class CoreJobs {
 
     private static final String NAME = "object";
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     record Members(Set<Slot> all) {}
 
@@ -44,6 +49,7 @@ final class CoreJobs {
 
     static List<Scenario> all() {
         return List.of(
+                new Scenario("gossip", 750, CoreJobs::gossip),
                 new Scenario("context", 12_500, CoreJobs::context),
                 new Scenario("plain sets", 5_000, CoreJobs::plainSets),
                 new Scenario("set", 1_250, trial -> set(trial, ReplicaObjects::set)),
@@ -168,6 +174,38 @@ final class CoreJobs {
             peer.close();
             writer.close();
             trial.measure("reopen", () -> open("writer", storage).close());
+        }
+    }
+
+    /** Passes on bulk changes with their names. The caller makes each in one transaction, and waits until it has arrived. */
+    public static void changes(Trial trial, BiConsumer<String, Consumer<ReplicaObjects>> change) {
+        change.accept("putAll", objects -> objects.map(NAME).putAll(mapOf(trial.slots(), 1)));
+        change.accept("putAll again", objects -> objects.map(NAME).putAll(mapOf(trial.slots(), 2)));
+        change.accept("clear", objects -> objects.map(NAME).clear());
+        change.accept(
+                "create objects",
+                objects -> trial.codes().forEach(name -> objects.counter(name).increment()));
+        change.accept(
+                "delete objects",
+                objects -> trial.codes().forEach(name -> objects.counter(name).delete()));
+    }
+
+    private static void gossip(Trial trial) throws IOException {
+        try (Replica near = Replica.builder("near").codec(Slot.CODEC).open();
+                Replica far = Replica.builder("far").codec(Slot.CODEC).open();
+                GossipNode first = GossipNode.builder(near).start();
+                GossipNode second = GossipNode.builder(far)
+                        .seeds(first.address().toString())
+                        .start()) {
+            expect(true, first.awaitPeers(1, PATIENCE) && second.awaitPeers(1, PATIENCE));
+            far.onChange("", change -> {});
+            BiConsumer<String, Runnable> confirmed = (job, changes) ->
+                    trial.measure(job, () -> first.confirm(1, PATIENCE, changes).join());
+            changes(trial, (job, change) -> confirmed.accept(job, () -> near.update(change)));
+            confirmed.accept(
+                    "single puts",
+                    () -> trial.slots().forEach(slot -> near.map(NAME).put(slot, 3)));
+            expect(trial.size(), far.map(NAME).size());
         }
     }
 }

@@ -13,7 +13,6 @@ import java.util.function.LongSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Fails if a bulk job takes more time for each element as it grows. It finds the work that neither allocates nor compares keys, which the
@@ -66,9 +65,14 @@ public final class GrowthProbe {
 
     /** Prints the time for each element of each job, and exits with 1 if one grows or no scenario is selected. */
     public static void main(String[] arguments) throws Exception {
+        runAndExit(CoreJobs.all(), arguments);
+    }
+
+    /** Does the work of {@link #main} for other scenarios. */
+    public static void runAndExit(List<Scenario> all, String[] arguments) throws Exception {
         LIBRARY.setLevel(Level.SEVERE);
         Pattern selected = Pattern.compile(arguments.length == 0 ? "" : arguments[0]);
-        List<Scenario> scenarios = Stream.concat(CoreJobs.all().stream(), ExtensionJobs.all().stream())
+        List<Scenario> scenarios = all.stream()
                 .filter(scenario -> selected.matcher(scenario.name()).find())
                 .toList();
         LongSupplier clock = timeOfAllThreads();

@@ -6,11 +6,11 @@ package org.crdt4j.benchmarks.growth;
  *
  * @param size the number of elements in the small trial
  */
-record Scenario(String name, int size, Jobs jobs) {
+public record Scenario(String name, int size, Jobs jobs) {
 
     /** Sets the objects up, and measures each job. */
     @FunctionalInterface
-    interface Jobs {
+    public interface Jobs {
         void run(Trial trial) throws Exception;
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** One run of a scenario at one size. It gives the keys, and notes the time of each job. */
-final class Trial {
+public final class Trial {
 
     private final int size;
     private final LongSupplier nanos;
@@ -24,41 +24,41 @@ final class Trial {
         this.nanos = nanos;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
     /** Returns an element for each number below the size, in another order at each call. */
-    <E> List<E> shuffled(IntFunction<E> element) {
+    public <E> List<E> shuffled(IntFunction<E> element) {
         List<E> all = new ArrayList<>(IntStream.range(0, size).mapToObj(element).toList());
         Collections.shuffle(all, random);
         return all;
     }
 
-    List<Slot> slots() {
+    public List<Slot> slots() {
         return shuffled(Slot::of);
     }
 
     /** Returns short codes such as "b7x", whose hash codes are dense too. */
-    List<String> codes() {
+    public List<String> codes() {
         return shuffled(number -> Integer.toString(number, Character.MAX_RADIX));
     }
 
     /** Returns a map with the same value for all keys, in their order. */
-    static <K, V> Map<K, V> mapOf(List<K> keys, V value) {
+    public static <K, V> Map<K, V> mapOf(List<K> keys, V value) {
         Map<K, V> entries = new LinkedHashMap<>();
         keys.forEach(key -> entries.put(key, value));
         return entries;
     }
 
     /** Fails unless a job has had its effect, because a job that does nothing would look fast. */
-    static void expect(Object expected, Object found) {
+    public static void expect(Object expected, Object found) {
         if (!expected.equals(found)) {
             throw new IllegalStateException("a job has left " + found + " instead of " + expected);
         }
     }
 
-    void measure(String job, Runnable work) {
+    public void measure(String job, Runnable work) {
         long start = nanos.getAsLong();
         work.run();
         times.put(job, nanos.getAsLong() - start);

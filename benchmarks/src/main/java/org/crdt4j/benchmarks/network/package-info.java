@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** W11 and the table of clusters: the cost of nodes on real sockets, compared with plain sockets and with JGroups. */
+/** The rate and the latency of two nodes on real sockets, beside a bare socket. */
 @NullMarked
 package org.crdt4j.benchmarks.network;
 

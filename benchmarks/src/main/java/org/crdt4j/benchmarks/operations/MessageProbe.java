@@ -6,7 +6,6 @@ import com.google.gson.JsonArray;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.subject.Elements;
 import org.crdt4j.benchmarks.workload.Contender;
@@ -19,13 +18,13 @@ public final class MessageProbe {
     /** Runs the program. Its argument is the file to write. */
     public static void main(String[] arguments) throws IOException {
         JsonArray entries = new JsonArray();
-        measure(Kind.COUNTER, Measure.OP_COUNTER_BYTES, entries);
-        measure(Kind.SET, Measure.OP_SET_BYTES, entries);
-        measure(Kind.MAP, Measure.OP_MAP_BYTES, entries);
+        measure(Kind.COUNTER, "op-counter-bytes", entries);
+        measure(Kind.SET, "op-set-bytes", entries);
+        measure(Kind.MAP, "op-map-bytes", entries);
         Files.writeString(Path.of(arguments[0]), new Gson().toJson(entries));
     }
 
-    private static void measure(Kind kind, Measure measure, JsonArray entries) {
+    private static void measure(Kind kind, String measure, JsonArray entries) {
         String[] keys = Elements.base(OperationCosts.KEYS);
         for (Contender contender : kind.contenders()) {
             try (Copies copies = kind.open(contender)) {

@@ -2,7 +2,6 @@
 package org.crdt4j.benchmarks.pekko;
 
 import org.apache.pekko.persistence.typed.crdt.ORSet;
-import org.crdt4j.benchmarks.subject.CounterSubject;
 import org.crdt4j.benchmarks.subject.Library;
 import org.crdt4j.benchmarks.subject.SetSubject;
 
@@ -11,11 +10,6 @@ import org.crdt4j.benchmarks.subject.SetSubject;
  * causal order. States cannot be joined, so the joins are not measured. Pekko has no operation-based map.
  */
 public final class PekkoOperations implements Library {
-
-    @Override
-    public CounterSubject counter(int replica, int replicas) {
-        return new PekkoOperationCounter();
-    }
 
     @Override
     public SetSubject set(int replica) {

@@ -3,6 +3,7 @@ package org.crdt4j.benchmarks.plain;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.io.Input;
+import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -113,7 +114,9 @@ public abstract class ReceivedState {
             Supplier<T> mine, T theirs, BiConsumer<T, T> addAll, ToIntFunction<T> size) {
         Kryo kryo = new Kryo();
         kryo.register(theirs.getClass());
-        byte[] bytes = StoredSet.write(kryo, theirs);
+        Output out = new Output(256, -1);
+        kryo.writeObject(out, theirs);
+        byte[] bytes = out.toBytes();
         return () -> {
             T copy = mine.get();
             return () -> {

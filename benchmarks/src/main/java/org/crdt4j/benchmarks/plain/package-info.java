@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Plain objects that an application stores and merges by itself. */
+/** Standalone CRDTs that decode and merge the state of a peer. */
 @NullMarked
 package org.crdt4j.benchmarks.plain;
 

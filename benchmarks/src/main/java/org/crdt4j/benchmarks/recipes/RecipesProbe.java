@@ -11,14 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.HdrHistogram.Histogram;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 
 /** Measures presence, a rate limit and a deny-list at three pods, each of which is a process: with the recipes, or with Redis. */
 public final class RecipesProbe implements AutoCloseable {
 
     enum Contender {
+        /** The recipes, with the default collector G1. */
         OURS,
+        /** The recipes, with ZGC. */
+        ZGC,
+        /** Clients of Redis, with G1. */
         REDIS
     }
 
@@ -34,7 +37,7 @@ public final class RecipesProbe implements AutoCloseable {
     }
 
     /**
-     * Runs the program. Its arguments are the file to write, and {@code OURS} or {@code REDIS}. For a short trial, a third one gives the
+     * Runs the program. Its arguments are the file to write, and {@code OURS}, {@code ZGC} or {@code REDIS}. For a short trial, a third one gives the
      * users, clients, tokens, calls in a second and seconds of a window, such as {@code 500,1000,2000,300,4}.
      */
     public static void main(String[] arguments) throws IOException {
@@ -43,12 +46,12 @@ public final class RecipesProbe implements AutoCloseable {
     }
 
     static JsonArray measure(Contender contender, Extent extent) throws IOException {
-        if (contender == Contender.OURS) {
+        if (contender != Contender.REDIS) {
             return measure(contender, extent, List.of());
         }
         try (RedisServer redis = RedisServer.start()) {
             JsonArray figures = measure(contender, extent, List.of(redis.address()));
-            figures.add(Results.entry(Measure.RECIPE_SERVER_MEMORY, 0, contender.name(), redis.usedMemory()));
+            figures.add(Results.entry("recipe-server-memory", 0, contender.name(), redis.usedMemory()));
             return figures;
         }
     }
@@ -71,7 +74,7 @@ public final class RecipesProbe implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xms1g",
                 "-Xmx1g",
-                "-XX:+UseG1GC",
+                contender == Contender.ZGC ? "-XX:+UseZGC" : "-XX:+UseG1GC",
                 "-XX:+AlwaysPreTouch",
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -90,14 +93,14 @@ public final class RecipesProbe implements AutoCloseable {
     }
 
     private void record() throws IOException {
-        time(Measure.RECIPE_LONGEST_PAUSE, largest(ask("" + (System.currentTimeMillis() + 1_000))));
-        Load.Times allow = record(Measure.RECIPE_ALLOW, Measure.RECIPE_ALLOW_P999, Measure.RECIPE_ALLOW_MAXIMUM);
-        record(Measure.RECIPE_ONLINE, Measure.RECIPE_ONLINE_P999, Measure.RECIPE_ONLINE_MAXIMUM);
-        record(Measure.RECIPE_REVOKED, Measure.RECIPE_REVOKED_P999, Measure.RECIPE_REVOKED_MAXIMUM);
-        time(Measure.RECIPE_PUT, nextTimes().own().getValueAtPercentile(50));
-        time(Measure.RECIPE_AFTER_ENDS, allow.afterEnds().getMaxValue());
-        time(Measure.RECIPE_BETWEEN_ENDS, allow.others().getMaxValue());
-        figures.add(Results.entry(Measure.RECIPE_HEAP, 0, contender.name(), largest(ask("heap"))));
+        time("recipe-longest-pause", largest(ask("" + (System.currentTimeMillis() + 1_000))));
+        Load.Times allow = record("recipe-allow", "recipe-allow-p999", "recipe-allow-max");
+        record("recipe-online", "recipe-online-p999", "recipe-online-max");
+        record("recipe-revoked", "recipe-revoked-p999", "recipe-revoked-max");
+        time("recipe-put", nextTimes().own().getValueAtPercentile(50));
+        time("recipe-after-ends", allow.afterEnds().getMaxValue());
+        time("recipe-between-ends", allow.others().getMaxValue());
+        figures.add(Results.entry("recipe-heap", 0, contender.name(), largest(ask("heap"))));
     }
 
     /* The pods give their times in the order of Load.Call. */
@@ -109,7 +112,7 @@ public final class RecipesProbe implements AutoCloseable {
         return times;
     }
 
-    private Load.Times record(Measure median, Measure p999, Measure maximum) throws IOException {
+    private Load.Times record(String median, String p999, String maximum) throws IOException {
         Load.Times times = nextTimes();
         Histogram delays = times.others().copy();
         delays.add(times.afterEnds());
@@ -119,7 +122,7 @@ public final class RecipesProbe implements AutoCloseable {
         return times;
     }
 
-    private void time(Measure measure, long nanos) {
+    private void time(String measure, long nanos) {
         figures.add(Results.time(measure, 0, contender.name(), nanos));
     }
 

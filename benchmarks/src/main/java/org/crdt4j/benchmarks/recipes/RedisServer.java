@@ -26,17 +26,16 @@ public final class RedisServer implements AutoCloseable {
     }
 
     /**
-     * Checks that Redis is installed.
+     * Returns the version of the installed Redis.
      *
-     * @throws IOException if it is not; the message says what to install
+     * @throws IOException if there is none; the message says what to install
      */
-    public static void check() throws IOException {
+    public static String version() throws IOException {
         try {
-            new ProcessBuilder(PROGRAM, "--version")
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .onExit()
-                    .join();
+            Process process = new ProcessBuilder(PROGRAM, "--version").start();
+            return process.inputReader(StandardCharsets.UTF_8)
+                    .readAllAsString()
+                    .replaceFirst("(?s).* v=(\\S+).*", "$1");
         } catch (IOException missing) {
             throw new IOException(
                     "there is no " + PROGRAM + " on the PATH; install Debian's package of that name, as .ci/redis does",
@@ -46,7 +45,6 @@ public final class RedisServer implements AutoCloseable {
 
     /** Starts the server, and waits until it listens. */
     static RedisServer start() throws IOException {
-        check();
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
             port = free.getLocalPort();

@@ -4,6 +4,7 @@ package org.crdt4j.benchmarks.report;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
+import java.util.Locale;
 import org.crdt4j.benchmarks.report.Figure.Unit;
 
 /** Formats the numbers of the pages on performance. The runs are not good for more than two digits. */
@@ -11,13 +12,13 @@ final class Rounded {
 
     private static final MathContext PRECISION = new MathContext(2);
 
-    private static final List<String> WORDS =
-            List.of("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten");
-
     private Rounded() {}
 
     /** Formats a value, such as {@code 1.4 µs}. */
     static String of(double exact, Unit unit) {
+        if (exact == 0 && unit == Unit.NANOSECONDS) {
+            return "0";
+        }
         BigDecimal value = BigDecimal.valueOf(exact).round(PRECISION);
         List<String> units = switch (unit) {
             case NANOSECONDS -> List.of(" ns", " µs", " ms", " s");
@@ -36,21 +37,9 @@ final class Rounded {
         return of(exact, Unit.COUNT);
     }
 
-    /** Formats a range of ratios in whole numbers, such as {@code about four to six}. A ratio below 1 keeps its digits. */
-    static String about(double least, double most) {
-        boolean isInWords = least >= 1 && Math.round(most) <= WORDS.size();
-        String from = whole(least, isInWords);
-        String to = whole(most, isInWords);
-        return "about " + (from.equals(to) ? from : from + " to " + to);
-    }
-
-    private static String whole(double ratio, boolean isInWords) {
-        return isInWords ? WORDS.get((int) Math.round(ratio) - 1) : of(ratio < 1 ? ratio : (double) Math.round(ratio));
-    }
-
     private static String digits(BigDecimal value) {
         return value.doubleValue() >= 1_000
-                ? Quantity.count(value.longValue())
+                ? String.format(Locale.ROOT, "%,d", value.longValue())
                 : value.stripTrailingZeros().toPlainString();
     }
 }

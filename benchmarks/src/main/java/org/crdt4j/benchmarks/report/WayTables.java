@@ -3,10 +3,9 @@ package org.crdt4j.benchmarks.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import org.crdt4j.benchmarks.report.PerformancePage.Cell;
 
 /** The tables of a write of each type in each way. Their rows and columns are those of the results, whose contenders name them. */
 public final class WayTables {
@@ -20,14 +19,14 @@ public final class WayTables {
 
     private record Row(String type, int size) {
         String title() {
-            return size == 0 ? type : type + " of " + Quantity.count(size);
+            return size == 0 ? type : type + " of " + String.format(Locale.ROOT, "%,d", size);
         }
     }
 
     private final Results results;
 
     WayTables(Results results) {
-        this.results = results.keeping(measure -> measure.section() == Section.WAYS);
+        this.results = results;
     }
 
     /** {@return the contender for the write of plain Java} */
@@ -37,7 +36,7 @@ public final class WayTables {
 
     /** {@return the contender for a write of the current version} */
     public static String ours(String type, String way) {
-        return String.join(SEPARATOR, type, way, Comparison.OURS);
+        return String.join(SEPARATOR, type, way, Cell.OURS);
     }
 
     /** {@return the contender for a write of the last release} */
@@ -45,39 +44,37 @@ public final class WayTables {
         return String.join(SEPARATOR, type, way, RELEASED);
     }
 
-    /** Returns the table {@code time} or {@code bytes}, or {@code release} with both of the last release divided by ours, if it is measured. */
-    Optional<String> named(String name) {
+    /** Returns the table {@code time} or {@code bytes}, or {@code release} with both of the last release divided by ours. */
+    String named(String name) {
         return switch (name) {
-            case "time" -> table(Comparison.OURS, (row, way) -> rounded(Measure.WAY_TIME, row, way));
-            case "bytes" -> table(Comparison.OURS, (row, way) -> rounded(Measure.WAY_GARBAGE, row, way));
+            case "time" -> table(Cell.OURS, (row, way) -> rounded("way-time", row, way));
+            case "bytes" -> table(Cell.OURS, (row, way) -> rounded("way-garbage", row, way));
             case "release" ->
-                table(
-                        RELEASED,
-                        (row, way) -> ratio(Measure.WAY_TIME, row, way) + ", " + ratio(Measure.WAY_GARBAGE, row, way));
+                table(RELEASED, (row, way) -> ratio("way-time", row, way) + ", " + ratio("way-garbage", row, way));
             default -> throw new IllegalArgumentException("there is no table of the ways named " + name);
         };
     }
 
-    private String rounded(Measure measure, Row row, String way) {
-        Figure figure = figure(measure, row, ours(row.type, way));
-        return Rounded.of(figure.value(), figure.unit());
+    private String rounded(String measure, Row row, String way) {
+        return figure(measure, row, ours(row.type, way)).text();
     }
 
     /* A write can allocate nothing, so the least divisor is one byte. */
-    private String ratio(Measure measure, Row row, String way) {
+    private String ratio(String measure, Row row, String way) {
         double ratio = Math.max(1, figure(measure, row, released(row.type, way)).value())
                 / Math.max(1, figure(measure, row, ours(row.type, way)).value());
         String text = Rounded.of(ratio) + "×";
         return ratio * NOTABLE < 1 ? "**" + text + "**" : text;
     }
 
-    private Figure figure(Measure measure, Row row, String contender) {
-        return new Cell(measure, contender, row.size, false).in(results).orElseThrow();
+    private Figure figure(String measure, Row row, String contender) {
+        return results.find(new Cell(measure, contender, row.size)).orElseThrow();
     }
 
-    private Optional<String> table(String version, BiFunction<Row, String, String> cell) {
+    private String table(String version, BiFunction<Row, String, String> cell) {
         List<Figure> figures = results.figures().stream()
-                .filter(figure -> part(figure, 2).equals(version))
+                .filter(figure -> figure.cell().measure().equals("way-time")
+                        && part(figure, 2).equals(version))
                 .toList();
         List<String> ways =
                 figures.stream().map(figure -> part(figure, 1)).distinct().toList();
@@ -85,15 +82,15 @@ public final class WayTables {
         lines.add("| | " + String.join(" | ", ways) + " |");
         lines.add("|---|" + "--:|".repeat(ways.size()));
         figures.stream()
-                .map(figure -> new Row(part(figure, 0), figure.size()))
+                .map(figure -> new Row(part(figure, 0), figure.cell().size()))
                 .distinct()
                 .forEach(row -> lines.add(ways.stream()
                         .map(way -> cell.apply(row, way))
                         .collect(Collectors.joining(" | ", "| " + row.title() + " | ", " |"))));
-        return figures.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", lines));
+        return String.join("\n", lines);
     }
 
     private static String part(Figure figure, int index) {
-        return figure.contender().split(SEPARATOR, -1)[index];
+        return figure.cell().contender().split(SEPARATOR, -1)[index];
     }
 }

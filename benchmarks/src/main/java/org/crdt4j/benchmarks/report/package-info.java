@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Generates tables, charts and a JSON file from the figures of a run. */
+/** Reads the stored figures, and fills them into the templates of the pages. */
 @NullMarked
 package org.crdt4j.benchmarks.report;
 

@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.management.Notification;
 import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 
 /** Counts what the whole JVM does during a phase, and what can therefore delay a request: collections, allocation and compilation. */
@@ -37,7 +36,11 @@ public final class JvmActivity {
     /** Starts to count. That loads many classes, so create it before the warm-up. */
     public JvmActivity() {
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-            ((NotificationEmitter) collector).addNotificationListener((event, unused) -> collected(event), null, null);
+            // ZGC also reports its whole cycles, during which the application keeps running.
+            if (!collector.getName().endsWith("Cycles")) {
+                ((NotificationEmitter) collector)
+                        .addNotificationListener((event, unused) -> collected(event), null, null);
+            }
         }
     }
 
@@ -66,13 +69,12 @@ public final class JvmActivity {
     JsonArray figures(String contender) {
         Counts end = Counts.now();
         JsonArray figures = new JsonArray();
-        figures.add(Results.count(Measure.QUIET_COLLECTIONS, 0, contender, end.collections - start.collections));
-        figures.add(Results.time(Measure.QUIET_PAUSES, 0, contender, nanos(pauseMillis.get())));
-        figures.add(Results.time(Measure.QUIET_LONGEST_PAUSE, 0, contender, longestPauseNanos()));
-        figures.add(Results.entry(Measure.QUIET_GARBAGE, 0, contender, end.bytes - start.bytes));
-        figures.add(
-                Results.time(Measure.QUIET_COMPILER, 0, contender, nanos(end.compilerMillis - start.compilerMillis)));
-        figures.add(Results.time(Measure.QUIET_PROCESSOR, 0, contender, end.processorNanos - start.processorNanos));
+        figures.add(Results.count("quiet-collections", 0, contender, end.collections - start.collections));
+        figures.add(Results.time("quiet-pauses", 0, contender, nanos(pauseMillis.get())));
+        figures.add(Results.time("quiet-longest-pause", 0, contender, longestPauseNanos()));
+        figures.add(Results.entry("quiet-garbage", 0, contender, end.bytes - start.bytes));
+        figures.add(Results.time("quiet-compiler", 0, contender, nanos(end.compilerMillis - start.compilerMillis)));
+        figures.add(Results.time("quiet-processor", 0, contender, end.processorNanos - start.processorNanos));
         return figures;
     }
 

@@ -12,7 +12,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.requests.Requests.Round;
 import org.crdt4j.benchmarks.subject.Elements;
@@ -143,9 +142,9 @@ public final class RequestsProbe {
     private void record(Traffic traffic, int missed) {
         Histogram delays = traffic.delays();
         String name = contender.name();
-        figures.add(Results.time(Measure.REQUEST_MEDIAN, missed, name, delays.getValueAtPercentile(50)));
-        figures.add(Results.time(Measure.REQUEST_P99, missed, name, delays.getValueAtPercentile(99)));
-        figures.add(Results.time(Measure.REQUEST_P999, missed, name, delays.getValueAtPercentile(99.9)));
-        figures.add(Results.time(Measure.REQUEST_MAXIMUM, missed, name, delays.getMaxValue()));
+        figures.add(Results.time("request-p50", missed, name, delays.getValueAtPercentile(50)));
+        figures.add(Results.time("request-p99", missed, name, delays.getValueAtPercentile(99)));
+        figures.add(Results.time("request-p999", missed, name, delays.getValueAtPercentile(99.9)));
+        figures.add(Results.time("request-max", missed, name, delays.getMaxValue()));
     }
 }

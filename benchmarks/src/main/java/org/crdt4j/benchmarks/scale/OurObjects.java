@@ -6,8 +6,11 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Storage;
 
-/** Objects of a {@link Replica}; two other replicas have also changed some of them. */
-final class OurObjects implements Named {
+/** Objects of a {@link Replica}, of which a third each are registers, counters and sets. Two other replicas have changed some of them. */
+final class OurObjects implements AutoCloseable {
+
+    /** The elements of each set. */
+    static final List<String> ELEMENTS = List.of("red", "green", "blue");
 
     private static final int CHANGED_BY_OTHERS = 100;
 
@@ -28,7 +31,7 @@ final class OurObjects implements Named {
         for (String name : List.of("second", "third")) {
             try (Replica other = Replica.builder(name).open()) {
                 for (int object = 1; object < CHANGED_BY_OTHERS; object += 3) {
-                    other.counter(Named.name(object)).increment();
+                    other.counter(name(object)).increment();
                 }
                 other.deltasSince(VersionVector.empty()).forEach(replica::receive);
             }
@@ -37,12 +40,16 @@ final class OurObjects implements Named {
 
     /** Creates an object; its number determines the type. */
     static void make(Replica replica, int object) {
-        String name = Named.name(object);
+        String name = name(object);
         switch (object % 3) {
             case 0 -> replica.register(name).assign("value" + object);
             case 1 -> replica.counter(name).increment();
-            default -> replica.set(name).addAll(List.of(ELEMENTS));
+            default -> replica.set(name).addAll(ELEMENTS);
         }
+    }
+
+    static String name(int object) {
+        return "object/" + object;
     }
 
     Replica replica() {
@@ -57,33 +64,12 @@ final class OurObjects implements Named {
     }
 
     private void touch(int object) {
-        String name = Named.name(object);
+        String name = name(object);
         switch (object % 3) {
             case 0 -> replica.register(name).assign("value" + ++updates);
             case 1 -> replica.counter(name).increment();
-            default -> replica.set(name).add(ELEMENTS[1]);
+            default -> replica.set(name).add(ELEMENTS.get(1));
         }
-    }
-
-    @Override
-    public void update(int[] objects) {
-        for (int object : objects) {
-            touch(object);
-        }
-    }
-
-    @Override
-    public long read(int[] objects) {
-        long sum = 0;
-        for (int object : objects) {
-            String name = Named.name(object);
-            sum += switch (object % 3) {
-                case 0 -> replica.register(name).value().isPresent() ? 1 : 0;
-                case 1 -> replica.counter(name).value();
-                default -> replica.set(name).contains(ELEMENTS[1]) ? 1 : 0;
-            };
-        }
-        return sum;
     }
 
     @Override

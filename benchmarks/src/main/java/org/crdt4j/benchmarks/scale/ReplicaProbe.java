@@ -9,8 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
-import java.util.function.IntFunction;
-import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.benchmarks.report.Cell;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
@@ -19,11 +18,7 @@ import org.openjdk.jol.info.GraphLayout;
 /** Heap and bytes of a replica with many objects, and the time for a new replica to receive them. */
 public final class ReplicaProbe {
 
-    /* With fewer objects, the JVM's own memory dominates. */
-    private static final int MEASURABLE = 100_000;
-
     private static final int OF_A_KIND = 9_999;
-    private static final int PEKKO_SIZE = 100_000;
     private static final int BOOTSTRAPS = 3;
 
     private final JsonArray entries = new JsonArray();
@@ -38,52 +33,24 @@ public final class ReplicaProbe {
             probe.size(Integer.parseInt(size));
         }
         Files.writeString(Path.of(arguments[0]), new Gson().toJson(probe.entries));
-        System.exit(0); // a peer leaves threads running
     }
 
     private void size(int size) {
-        heap(Contender.FLOOR, size, PlainObjects::new).close();
-        if (size <= PEKKO_SIZE) {
-            heap(Contender.PEKKO, size, PekkoObjects::new).close();
-        }
-        try (OurObjects ours = heap(Contender.OURS, size, OurObjects::new)) {
+        try (OurObjects ours = new OurObjects(size)) {
             bytes(ours.replica(), ours::change, size);
             bootstrap(ours.replica(), size);
         }
     }
 
-    /* The memory in use after garbage collection, minus the memory in use before. */
-    private <T extends Named> T heap(Contender contender, int size, IntFunction<T> maker) {
-        long before = used();
-        T objects = maker.apply(size);
-        long after = used();
-        if (size >= MEASURABLE) {
-            entries.add(Results.entry(Measure.OBJECT_HEAP, size, contender.name(), (after - before) / size));
-        }
-        return objects;
-    }
-
-    private static long used() {
-        for (int round = 0; round < 3; round++) {
-            System.gc();
-        }
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    }
-
     private void bytes(Replica replica, IntConsumer changes, int size) {
-        ours(Measure.OBJECT_DIGEST_BYTES, size, replica.digest().length);
-        for (int changed : new int[] {10, 10_000}) {
-            if (changed <= size) {
-                VersionVector before = replica.version();
-                changes.accept(changed);
-                Measure measure = changed == 10 ? Measure.OBJECT_TEN_BYTES : Measure.OBJECT_MANY_BYTES;
-                ours(measure, size, total(replica.deltasSince(before)));
-            }
-        }
+        ours("object-digest-bytes", size, replica.digest().length);
+        VersionVector before = replica.version();
+        changes.accept(10);
+        ours("object-ten-bytes", size, total(replica.deltasSince(before)));
     }
 
-    private void ours(Measure measure, int size, long bytes) {
-        entries.add(Results.entry(measure, size, Contender.OURS.name(), bytes));
+    private void ours(String measure, int size, long bytes) {
+        entries.add(Results.entry(measure, size, Cell.OURS, bytes));
     }
 
     private static long total(List<byte[]> messages) {
@@ -106,13 +73,13 @@ public final class ReplicaProbe {
             }
         }
         Arrays.sort(nanoseconds);
-        entries.add(Results.time(Measure.OBJECT_BOOTSTRAP, size, Contender.OURS.name(), nanoseconds[BOOTSTRAPS / 2]));
-        ours(Measure.OBJECT_BOOTSTRAP_BYTES, size, bytes);
+        entries.add(Results.time("object-bootstrap", size, Cell.OURS, nanoseconds[BOOTSTRAPS / 2]));
+        ours("object-bootstrap-bytes", size, bytes);
     }
 
     /* One type of object at a time, measured by JOL: the object with its name and value, and its share of the replica's common data. */
     private void kinds() {
-        List<Measure> measures = List.of(Measure.REGISTER_HEAP, Measure.COUNTER_HEAP, Measure.SMALL_SET_HEAP);
+        List<String> measures = List.of("object-register-heap", "object-counter-heap", "object-set-heap");
         for (int kind = 0; kind < measures.size(); kind++) {
             try (Replica replica = Replica.builder("kind").open()) {
                 long before = heapWithMore(replica, kind, 0);
@@ -121,7 +88,7 @@ public final class ReplicaProbe {
             }
             long plain = GraphLayout.parseInstance(PlainObjects.ofAKind(kind, OF_A_KIND))
                     .totalSize();
-            entries.add(Results.entry(measures.get(kind), 0, Contender.FLOOR.name(), plain / OF_A_KIND));
+            entries.add(Results.entry(measures.get(kind), 0, Cell.FLOOR, plain / OF_A_KIND));
         }
     }
 

@@ -15,7 +15,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.net.storage.Durability;
 import org.crdt4j.net.storage.DurableStorage;
@@ -26,26 +25,23 @@ import org.crdt4j.replica.Storage;
 /** The cost of durable storage for a replica: a snapshot, opening, and updates of several threads that wait for the disk. */
 public final class StorageProbe {
 
-    private static final int[] THREADS = {1, 8, 32};
-    private static final int[] BRIEF_THREADS = {1, 32};
+    private static final int[] THREADS = {1, 32};
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
     private static final String IN_MEMORY = "IN_MEMORY";
 
     private final JsonArray entries = new JsonArray();
     private final Path directory;
-    private final long measured;
 
-    private StorageProbe(Path directory, boolean isBrief) {
+    private StorageProbe(Path directory) {
         this.directory = directory;
-        measured = TimeUnit.MILLISECONDS.toNanos(isBrief ? 700 : 1_500);
     }
 
-    /** Runs the program. Arguments: the file to write, the number of objects, and optionally {@code brief}. */
+    /** Runs the program. Arguments: the file to write and the number of objects. */
     public static void main(String[] arguments) throws IOException {
         Path directory = Files.createTempDirectory("crdt-bench");
         try {
-            boolean isBrief = arguments.length > 2;
-            StorageProbe probe = new StorageProbe(directory, isBrief);
-            probe.groupCommit(isBrief ? BRIEF_THREADS : THREADS);
+            StorageProbe probe = new StorageProbe(directory);
+            probe.groupCommit(THREADS);
             probe.large(Integer.parseInt(arguments[1]));
             Files.writeString(Path.of(arguments[0]), new Gson().toJson(probe.entries));
         } finally {
@@ -72,12 +68,12 @@ public final class StorageProbe {
                 checkpoint(objects, size, durability.name());
                 objects.replica().checkpoint();
             }
-            add(Results.entry(Measure.STORED_BYTES, size, durability.name(), snapshotBytes(place)));
+            add(Results.entry("stored-bytes", size, durability.name(), snapshotBytes(place)));
             long start = System.nanoTime();
             Replica again = Replica.builder("again")
                     .storage(DurableStorage.open(place, durability))
                     .open();
-            add(Results.time(Measure.STORED_OPENING, size, durability.name(), System.nanoTime() - start));
+            add(Results.time("stored-opening", size, durability.name(), System.nanoTime() - start));
             if (again.stats().objects() != size) {
                 throw new IllegalStateException("there are " + again.stats().objects() + " objects again");
             }
@@ -106,8 +102,8 @@ public final class StorageProbe {
             objects.change(1);
             longest = Math.max(longest, System.nanoTime() - before);
         }
-        add(Results.time(Measure.STORED_SNAPSHOT, size, durability, snapshot.join()));
-        add(Results.time(Measure.STORED_PAUSE, size, durability, longest));
+        add(Results.time("stored-snapshot", size, durability, snapshot.join()));
+        add(Results.time("stored-pause", size, durability, longest));
     }
 
     private void groupCommit(int[] threadCounts) throws IOException {
@@ -123,7 +119,7 @@ public final class StorageProbe {
     private void groupCommit(int threads, String durability, Storage storage) {
         try (Replica replica = Replica.builder("busy").storage(storage).open()) {
             run(replica, threads);
-            add(Results.count(Measure.STORED_UPDATES, threads, durability, run(replica, threads)));
+            add(Results.count("stored-updates", threads, durability, run(replica, threads)));
         }
     }
 
@@ -144,7 +140,7 @@ public final class StorageProbe {
 
     private long increments(ReplicatedCounter counter, long start) {
         long count = 0;
-        while (System.nanoTime() - start < measured) {
+        while (System.nanoTime() - start < TURN_NANOS) {
             counter.increment();
             count++;
         }

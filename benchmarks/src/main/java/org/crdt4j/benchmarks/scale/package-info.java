@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** W10: the cost of a replica with up to a million objects. */
+/** The heap, the snapshot and the initial sync of a replica with many objects. */
 @NullMarked
 package org.crdt4j.benchmarks.scale;
 

@@ -45,7 +45,7 @@ public final class HazelcastService implements Service {
         return switch (operation) {
             case "get" -> index -> map.get(keys[index]).length();
             case "put" -> index -> map.put(keys[index], keys[index]).length();
-            default -> throw Operations.missing(operation);
+            default -> throw new IllegalArgumentException("this contender has no operation " + operation);
         };
     }
 

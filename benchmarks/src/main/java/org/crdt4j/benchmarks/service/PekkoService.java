@@ -36,7 +36,7 @@ final class PekkoService implements Service {
         return switch (operation) {
             case "get" -> index -> get(keys[index]);
             case "put" -> index -> put(keys[index]);
-            default -> throw Operations.missing(operation);
+            default -> throw new IllegalArgumentException("this contender has no operation " + operation);
         };
     }
 

@@ -32,13 +32,12 @@ final class PlainService implements Service {
         IntUnaryOperator put = index -> map.put(keys[index], keys[index]).length();
         IntUnaryOperator increment = index -> (int) counters.get(keys[index]).incrementAndGet();
         return switch (operation) {
-            case "get", "contains", "flag", "register", "counter", "counterByName", "record", "spaceGet" -> get;
-            case "mixed" -> Operations.mixed(get, put);
+            case "get", "contains", "record" -> get;
             case "put" -> put;
             case "increment" -> increment;
             case "transaction" -> index -> increment.applyAsInt(index) + put.applyAsInt(index);
             case "storedPut" -> append();
-            default -> throw Operations.missing(operation);
+            default -> throw new IllegalArgumentException("this contender has no operation " + operation);
         };
     }
 

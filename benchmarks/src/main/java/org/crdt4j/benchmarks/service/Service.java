@@ -4,7 +4,7 @@ package org.crdt4j.benchmarks.service;
 import java.io.IOException;
 import java.util.function.IntUnaryOperator;
 
-/** The data of a service, which its request threads read and change. It names only types of the JDK, so that a release can implement it. */
+/** The data of a service, which its request threads read and change. */
 public interface Service extends AutoCloseable {
 
     /**

@@ -35,7 +35,7 @@ public class W14Service {
     private static final int KEYS = 1_024;
 
     /** The implementation to measure. Pekko and Hazelcast have only {@link #get} and {@link #put}. */
-    @Param({"OURS", "FLOOR", "LAST_RELEASE"})
+    @Param({"OURS", "FLOOR"})
     public Provider contender;
 
     /** The number of threads, as a label of the result. It has to equal JMH's option {@code -t}. */
@@ -68,7 +68,7 @@ public class W14Service {
 
     /** Prepares the operation that has the name of the running benchmark. */
     @Setup
-    public void open(BenchmarkParams run) throws IOException, ReflectiveOperationException {
+    public void open(BenchmarkParams run) throws IOException {
         if (run.getThreads() != threads) {
             throw new IllegalArgumentException("add -p threads=" + run.getThreads());
         }
@@ -95,45 +95,9 @@ public class W14Service {
         return operation.applyAsInt(keys.next());
     }
 
-    /** Reads a flag. */
-    @Benchmark
-    public int flag(Cursor keys) {
-        return operation.applyAsInt(keys.next());
-    }
-
-    /** Reads a register. */
-    @Benchmark
-    public int register(Cursor keys) {
-        return operation.applyAsInt(keys.next());
-    }
-
-    /** Reads a counter. */
-    @Benchmark
-    public int counter(Cursor keys) {
-        return operation.applyAsInt(keys.next());
-    }
-
-    /** Finds a counter by its name, and reads it. */
-    @Benchmark
-    public int counterByName(Cursor keys) {
-        return operation.applyAsInt(keys.next());
-    }
-
     /** Reads an unchanged record. */
     @Benchmark
     public int record(Cursor keys) {
-        return operation.applyAsInt(keys.next());
-    }
-
-    /** Gets a value from a map of a loaded space. */
-    @Benchmark
-    public int spaceGet(Cursor keys) {
-        return operation.applyAsInt(keys.next());
-    }
-
-    /** Gets values, and puts one in every 32 operations. */
-    @Benchmark
-    public int mixed(Cursor keys) {
         return operation.applyAsInt(keys.next());
     }
 

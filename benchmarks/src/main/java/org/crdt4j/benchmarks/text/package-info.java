@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A recorded editing session, replayed in a replicated text and in a plain gap buffer. */
+/** Recorded editing sessions. */
 @NullMarked
 package org.crdt4j.benchmarks.text;
 

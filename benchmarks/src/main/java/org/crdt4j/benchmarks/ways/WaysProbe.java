@@ -10,10 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.report.WayTables;
-import org.crdt4j.benchmarks.update.ReleasedClasses;
 
 /** Measures a write of each type in each way. All cells of a row take turns, with those of plain Java and of the last release. */
 public final class WaysProbe {
@@ -46,8 +44,8 @@ public final class WaysProbe {
         for (WrittenType type : WrittenType.ALL) {
             for (int size : type.isCollection() ? sizes : List.of(0)) {
                 measureRow(type.name(), Math.max(1, size), lengthOfARow).forEach((cell, meter) -> {
-                    entries.add(Results.time(Measure.WAY_TIME, size, cell, meter.nanos()));
-                    entries.add(Results.entry(Measure.WAY_GARBAGE, size, cell, meter.bytes()));
+                    entries.add(Results.time("way-time", size, cell, meter.nanos()));
+                    entries.add(Results.entry("way-garbage", size, cell, meter.bytes()));
                 });
             }
         }

@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.State;
 public class CounterScenario {
 
     /** The implementation to measure. */
-    @Param({"OURS", "FLOOR", "PEKKO", "HAZELCAST", "WURMLOCH", "KOFRE", "ATOMIX", "AUTOMERGE"})
+    @Param({"OURS", "FLOOR", "PEKKO", "KOFRE", "AUTOMERGE"})
     public Contender contender;
 
     /** The number of replicas that have counted. */

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.subject.Elements;
 import org.crdt4j.benchmarks.subject.MapSubject;
@@ -33,15 +32,15 @@ public final class ElementHeapProbe {
     public static void main(String[] arguments) throws IOException {
         ElementHeapProbe probe = new ElementHeapProbe(Integer.parseInt(arguments[1]));
         for (Contender contender : List.of(Contender.OURS, Contender.FLOOR, Contender.PEKKO)) {
-            probe.set(Measure.ELEMENT_HEAP, contender);
+            probe.set("element-heap", contender);
             probe.map(contender);
         }
-        probe.set(Measure.OP_ELEMENT_HEAP, Contender.PEKKO_OPERATIONS);
+        probe.set("op-element-heap", Contender.PEKKO_OPERATIONS);
         probe.operationBased();
         Files.writeString(Path.of(arguments[0]), new Gson().toJson(probe.entries));
     }
 
-    private void set(Measure measure, Contender contender) {
+    private void set(String measure, Contender contender) {
         SetSubject set = contender.library().set(0);
         set.addAll(keys);
         add(measure, contender, set.retained());
@@ -50,7 +49,7 @@ public final class ElementHeapProbe {
     private void map(Contender contender) {
         MapSubject map = contender.library().map(0);
         map.putAll(keys, MapScenario.FIRST);
-        add(Measure.ENTRY_HEAP, contender, map.retained());
+        add("entry-heap", contender, map.retained());
     }
 
     private void operationBased() {
@@ -60,11 +59,11 @@ public final class ElementHeapProbe {
             set.update(object -> object.add(key));
             map.update(object -> object.put(key, MapScenario.FIRST));
         }
-        add(Measure.OP_ELEMENT_HEAP, Contender.OURS, set);
-        add(Measure.OP_ENTRY_HEAP, Contender.OURS, map);
+        add("op-element-heap", Contender.OURS, set);
+        add("op-entry-heap", Contender.OURS, map);
     }
 
-    private void add(Measure measure, Contender contender, Object root) {
+    private void add(String measure, Contender contender, Object root) {
         double bytes = (double) GraphStats.parseInstance(root).totalSize() - strings;
         entries.add(Results.entry(measure, keys.size(), contender.name(), Math.round(bytes / keys.size())));
     }

@@ -31,7 +31,7 @@ public class MapScenario {
     private static final int STRIDE = ONE_IN_200 - 10;
 
     /** The implementation to measure. */
-    @Param({"OURS", "FLOOR", "PEKKO", "KOFRE", "ATOMIX", "AUTOMERGE"})
+    @Param({"OURS", "FLOOR", "PEKKO", "KOFRE", "AUTOMERGE"})
     public Contender contender;
 
     /** Keys in the map. */

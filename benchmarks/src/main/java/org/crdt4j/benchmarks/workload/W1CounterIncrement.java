@@ -2,7 +2,6 @@
 package org.crdt4j.benchmarks.workload;
 
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.benchmarks.ours.OurOperationCounter;
 import org.crdt4j.benchmarks.subject.CounterSubject;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -20,14 +19,14 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** W1: one replica of a PN-counter increments by one and returns its delta, or its operation. */
+/** W1: one replica of a PN-counter increments by one and returns its delta. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 2, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 @Measurement(iterations = 4, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 @Fork(
         value = 2,
-        jvmArgsAppend = {"-Xms1g", "-Xmx4g", "-XX:+AlwaysPreTouch", Contender.JVM_ARGUMENT})
+        jvmArgsAppend = {"-Xms1g", "-Xmx4g", "-XX:+AlwaysPreTouch"})
 public class W1CounterIncrement {
 
     private static final int FIRST = 100;
@@ -60,7 +59,7 @@ public class W1CounterIncrement {
     public static class Counter {
 
         /** The implementation to measure. */
-        @Param({"OURS", "FLOOR", "PEKKO", "HAZELCAST", "WURMLOCH", "PEKKO_OPERATIONS", "KOFRE", "ATOMIX"})
+        @Param({"OURS", "FLOOR", "PEKKO", "KOFRE"})
         public Contender contender;
 
         CounterSubject counter;
@@ -69,23 +68,6 @@ public class W1CounterIncrement {
         @Setup(Level.Trial)
         public void build() {
             counter = contender.library().counter(0, 3);
-        }
-    }
-
-    /** The operation-based counter of this library. */
-    @State(Scope.Thread)
-    public static class OperationCounter {
-
-        /** The implementation to measure. */
-        @Param("OURS")
-        public Contender contender;
-
-        OurOperationCounter counter;
-
-        /** Starts from zero. */
-        @Setup(Level.Trial)
-        public void build() {
-            counter = new OurOperationCounter();
         }
     }
 
@@ -102,11 +84,5 @@ public class W1CounterIncrement {
         for (int i = 0; i < FIRST; i++) {
             deltas.consume(state.counter.increment());
         }
-    }
-
-    /** Increments and returns the operation, tagged for causal delivery. */
-    @Benchmark
-    public Object incrementByOperation(OperationCounter state) {
-        return state.counter.increment();
     }
 }

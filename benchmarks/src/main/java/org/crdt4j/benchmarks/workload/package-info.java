@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The workloads W1 to W8, one benchmark class each.
+ * The basic operations of a counter, a set and a map, with one benchmark class for each workload.
  *
  * <p>A workload that changes its subject gets a new copy before each invocation ({@code Level.Invocation}), outside the measured part. JMH
  * then reads the clock twice per invocation, which takes about 50 ns. Therefore an invocation has at least 50 operations, and the bias of

@@ -10,12 +10,11 @@ import org.crdt4j.net.storage.Durability;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.ReplicatedCounter;
 import org.crdt4j.replica.ReplicatedMap;
 import org.jspecify.annotations.Nullable;
 
 /** Two replicas with one node each and default settings. */
-final class OurMapPair implements MapPair, Members {
+final class OurMapPair implements MapPair {
     private static final String CLUSTER = "write-costs";
 
     private final Replica near;
@@ -23,14 +22,12 @@ final class OurMapPair implements MapPair, Members {
     private final GossipNode nearNode;
     private final GossipNode farNode;
     private final ReplicatedMap<String, String> map;
-    private final ReplicatedCounter counter;
 
     /** Connects the nodes. With a directory, both have a storage in it. */
     OurMapPair(@Nullable Path directory) throws IOException {
         near = open("near", directory);
         far = open("far", directory);
         map = near.map("map");
-        counter = near.counter("counter");
         nearNode = GossipNode.builder(near).cluster(CLUSTER).start();
         farNode = GossipNode.builder(far)
                 .cluster(CLUSTER)
@@ -53,16 +50,6 @@ final class OurMapPair implements MapPair, Members {
     @Override
     public void put(String key, String value) {
         map.put(key, value);
-    }
-
-    @Override
-    public void increment() {
-        counter.increment();
-    }
-
-    @Override
-    public long farCount() {
-        return far.counter("counter").value();
     }
 
     @Override

@@ -19,7 +19,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.support.WorkingDirectory;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,7 @@ public final class WritesProbe {
         }
     }
 
-    private record Row(Measure measure, int rate, Contender contender) {}
+    private record Row(String measure, int rate, Contender contender) {}
 
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<String> names = Stream.generate(() -> new UUID(random.nextLong(), random.nextLong()).toString())
@@ -95,7 +94,7 @@ public final class WritesProbe {
 
     private static List<Row> rows() {
         List<Row> rows = new ArrayList<>();
-        for (Measure measure : List.of(Measure.WRITE_COST, Measure.WRITE_COST_STORED)) {
+        for (String measure : List.of("write-cost", "write-cost-stored")) {
             for (int rate : RATES) {
                 for (Contender contender : Contender.values()) {
                     if (contender != Contender.PAUSING_FLOOR || rate > SINGLE_WRITES) {
@@ -110,7 +109,7 @@ public final class WritesProbe {
     /* Returns the nanoseconds of processor time for one write. */
     private long turn(Row row, Duration length, int unpaced) throws IOException {
         try (WorkingDirectory directory = new WorkingDirectory("crdt-writes");
-                MapPair pair = row.contender().connect(row.measure() == Measure.WRITE_COST ? null : directory.path())) {
+                MapPair pair = row.contender().connect(row.measure() == "write-cost" ? null : directory.path())) {
             for (int write = 0; write < KEYS + unpaced; write++) {
                 String key = names.get(write % KEYS);
                 pair.put(key, key);

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.crdt4j.benchmarks.report.Figure;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.text.Recording;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +33,7 @@ final class DocumentsProbeTest {
         Results results = new Results(DocumentsProbe.measure(directory, extent));
         assertEquals(
                 Map.of("OURS", 7L, "LORO", 7L, "YJS", 5L),
-                results.figures().stream().collect(Collectors.groupingBy(Figure::contender, Collectors.counting())));
+                results.figures().stream()
+                        .collect(Collectors.groupingBy(figure -> figure.cell().contender(), Collectors.counting())));
     }
 }

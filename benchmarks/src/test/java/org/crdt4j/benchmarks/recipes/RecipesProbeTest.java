@@ -2,6 +2,7 @@
 package org.crdt4j.benchmarks.recipes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -9,10 +10,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.crdt4j.benchmarks.command.LibrarySuite;
 import org.crdt4j.benchmarks.recipes.RecipesProbe.Contender;
-import org.crdt4j.benchmarks.report.PerformancePage;
+import org.crdt4j.benchmarks.report.Cell;
 import org.crdt4j.benchmarks.report.Results;
-import org.crdt4j.benchmarks.report.Section;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,18 +30,17 @@ final class RecipesProbeTest {
     void pods_answerRightly_andFillTheirColumnOfThePage(Contender contender) throws IOException {
         if (contender == Contender.REDIS) {
             try {
-                RedisServer.check();
+                assertTrue(RedisServer.version().matches("[0-9.]+"));
             } catch (IOException missing) {
                 abort("There is no redis-server here: the benchmark beside Redis was NOT tested.");
             }
         }
         Results results = new Results(RecipesProbe.measure(contender, new Extent(600, 1_000, 2_000, 300, 1)));
-        List<PerformancePage.Cell> cells = PerformancePage.read().cells().stream()
-                .filter(cell -> cell.measure().section() == Section.RECIPES
-                        && cell.contender().equals(contender.name()))
+        List<Cell> cells = LibrarySuite.create().part("recipes").orElseThrow().cells().stream()
+                .filter(cell -> cell.contender().equals(contender.name()))
                 .toList();
-        assertEquals(cells.size(), results.figures().size());
-        cells.forEach(cell -> assertTrue(cell.in(results).isPresent(), cell::toString));
+        assertFalse(cells.isEmpty());
+        assertEquals(List.of(), results.missing(cells));
     }
 
     @Test

@@ -2,6 +2,7 @@
 package org.crdt4j.benchmarks.requests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -13,11 +14,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
+import org.crdt4j.benchmarks.command.LibrarySuite;
+import org.crdt4j.benchmarks.report.Cell;
 import org.crdt4j.benchmarks.report.Figure;
-import org.crdt4j.benchmarks.report.Measure;
-import org.crdt4j.benchmarks.report.PerformancePage;
 import org.crdt4j.benchmarks.report.Results;
-import org.crdt4j.benchmarks.report.Section;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,12 +33,11 @@ final class RequestsProbeTest {
         Duration brief = Duration.ofMillis(300);
         Results results =
                 new Results(RequestsProbe.measure(contender, new RequestsProbe.Extent(200, brief, brief, brief)));
-        List<PerformancePage.Cell> cells = PerformancePage.read().cells().stream()
-                .filter(cell -> cell.measure().section() == Section.REQUESTS
-                        && cell.contender().equals(contender.name()))
+        List<Cell> cells = LibrarySuite.create().part("requests").orElseThrow().cells().stream()
+                .filter(cell -> cell.contender().equals(contender.name()))
                 .toList();
-        assertEquals(cells.size(), results.figures().size());
-        cells.forEach(cell -> assertTrue(cell.in(results).isPresent(), cell::toString));
+        assertFalse(cells.isEmpty());
+        assertEquals(List.of(), results.missing(cells));
     }
 
     @Test
@@ -50,12 +49,13 @@ final class RequestsProbeTest {
         thread.start();
         thread.join();
         System.gc();
-        Map<Measure, Double> figures = new Results(activity.figures("OURS"))
-                .figures().stream().collect(Collectors.toMap(Figure::measure, Figure::value));
+        Map<String, Double> figures = new Results(activity.figures("OURS"))
+                .figures().stream()
+                        .collect(Collectors.toMap(figure -> figure.cell().measure(), Figure::value));
 
-        double allocated = figures.getOrDefault(Measure.QUIET_GARBAGE, 0.0);
+        double allocated = figures.getOrDefault("quiet-garbage", 0.0);
         assertTrue(allocated >= bytes && allocated < 4.0 * bytes, figures::toString);
-        assertTrue(figures.getOrDefault(Measure.QUIET_COLLECTIONS, 0.0) >= 1, figures::toString);
+        assertTrue(figures.getOrDefault("quiet-collections", 0.0) >= 1, figures::toString);
     }
 
     @Test

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.crdt4j.benchmarks.report.Figure;
 import org.crdt4j.benchmarks.report.Results;
-import org.crdt4j.benchmarks.report.Section;
 import org.crdt4j.benchmarks.report.WayTables;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,12 +20,12 @@ class WaysProbeTest {
 
     @Test
     void eachType_isMeasuredInEachWay_besidePlainJavaAndTheLastRelease() throws Exception {
-        List<Figure> figures = new Results(new WaysProbe().measure(List.of(20), Duration.ZERO)).figures(Section.WAYS);
+        List<Figure> figures = new Results(new WaysProbe().measure(List.of(20), Duration.ZERO)).figures();
 
         assertEquals(2 * WrittenType.ALL.size() * (1 + 2 * Way.values().length), figures.size());
         for (Figure figure : figures) {
-            boolean isFloor =
-                    WrittenType.ALL.stream().anyMatch(type -> figure.contender().equals(WayTables.floor(type.name())));
+            boolean isFloor = WrittenType.ALL.stream()
+                    .anyMatch(type -> figure.cell().contender().equals(WayTables.floor(type.name())));
             assertTrue(isFloor || figure.value() > 0, figure::toString);
         }
     }

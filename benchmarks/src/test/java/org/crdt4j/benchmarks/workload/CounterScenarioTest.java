@@ -2,15 +2,10 @@
 package org.crdt4j.benchmarks.workload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import java.util.List;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.subject.CounterSubject;
-import org.crdt4j.crdt.Tagged;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,16 +14,8 @@ class CounterScenarioTest {
 
     private static final int REPLICAS = 8;
 
-    static List<Contender> counters() {
-        return Contender.takingPart(Measure.COUNTER_INCREMENT, 0);
-    }
-
-    static List<Contender> joiners() {
-        return Contender.takingPart(Measure.COUNTER_JOIN, REPLICAS);
-    }
-
     @ParameterizedTest
-    @MethodSource("counters")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void increment_countsAndHandsOutADelta(Contender contender) {
         W1CounterIncrement.Counter state = new W1CounterIncrement.Counter();
         state.contender = contender;
@@ -39,18 +26,8 @@ class CounterScenarioTest {
         assertEquals(10, state.counter.value());
     }
 
-    @Test
-    void incrementByOperation_countsAndHandsOutAnOperation() {
-        W1CounterIncrement.OperationCounter state = new W1CounterIncrement.OperationCounter();
-        state.build();
-        for (int i = 0; i < 10; i++) {
-            assertInstanceOf(Tagged.class, new W1CounterIncrement().incrementByOperation(state));
-        }
-        assertEquals(10, state.counter.value());
-    }
-
     @ParameterizedTest
-    @MethodSource("joiners")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void join_takesTheFurtherOfBothSides(Contender contender) {
         CounterScenario scenario = new CounterScenario();
         scenario.contender = contender;

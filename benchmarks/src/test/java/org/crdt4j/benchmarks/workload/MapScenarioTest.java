@@ -3,8 +3,6 @@ package org.crdt4j.benchmarks.workload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.List;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.subject.MapSubject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,24 +33,8 @@ class MapScenarioTest {
         return full;
     }
 
-    static List<Contender> builders() {
-        return Contender.takingPart(Measure.MAP_BUILD, SIZE);
-    }
-
-    static List<Contender> putters() {
-        return Contender.takingPart(Measure.MAP_PUT, SIZE);
-    }
-
-    static List<Contender> joiners() {
-        return Contender.takingPart(Measure.MAP_JOIN, SIZE);
-    }
-
-    static List<Contender> appliers() {
-        return Contender.takingPart(Measure.MAP_DELTA, SIZE);
-    }
-
     @ParameterizedTest
-    @MethodSource("builders")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void build_putsEachKey(Contender contender) {
         MapScenario scenario = scenario(contender);
         MapSubject built = (MapSubject) new W6Map().build(scenario, nothing);
@@ -63,7 +45,7 @@ class MapScenarioTest {
     }
 
     @ParameterizedTest
-    @MethodSource("putters")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void putAtSize_putsTheBatchIntoTheCopyOnly(Contender contender) {
         MapScenario scenario = scenario(contender);
         MapSubject grown = (MapSubject) new W6Map().putAtSize(scenario, fullMap(scenario), nothing);
@@ -73,7 +55,7 @@ class MapScenarioTest {
     }
 
     @ParameterizedTest
-    @MethodSource("joiners")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void join_keepsTheNewestOfBothSides(Contender contender) {
         MapScenario scenario = scenario(contender);
         W6Map.LeftSide left = new W6Map.LeftSide();
@@ -89,7 +71,7 @@ class MapScenarioTest {
     }
 
     @ParameterizedTest
-    @MethodSource("appliers")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void apply_overwritesTheDeltasKeys(Contender contender) {
         MapScenario scenario = scenario(contender);
         MapSubject changed = (MapSubject) new W6Map().apply(scenario, fullMap(scenario));

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
-import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.subject.SetSubject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,24 +35,8 @@ class SetScenarioTest {
         return full;
     }
 
-    static List<Contender> builders() {
-        return Contender.takingPart(Measure.SET_BUILD, SIZE);
-    }
-
-    static List<Contender> adders() {
-        return Contender.takingPart(Measure.SET_ADD, SIZE);
-    }
-
-    static List<Contender> joiners() {
-        return Contender.takingPart(Measure.SET_JOIN, SIZE);
-    }
-
-    static List<Contender> appliers() {
-        return Contender.takingPart(Measure.SET_DELTA, SIZE);
-    }
-
     @ParameterizedTest
-    @MethodSource("builders")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void build_addsEachElement(Contender contender) {
         SetScenario scenario = scenario(contender);
         SetSubject built = (SetSubject) new W3SetAdd().build(scenario, nothing);
@@ -63,7 +45,7 @@ class SetScenarioTest {
     }
 
     @ParameterizedTest
-    @MethodSource("adders")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void addAtSize_addsTheBatchToTheCopyOnly(Contender contender) {
         SetScenario scenario = scenario(contender);
         SetSubject grown = (SetSubject) new W3SetAdd().addAtSize(scenario, fullSet(scenario), nothing);
@@ -74,7 +56,7 @@ class SetScenarioTest {
     }
 
     @ParameterizedTest
-    @MethodSource("joiners")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void join_bringsWhatTheOtherSideAdded_andRemovesWhatItRemoved(Contender contender) {
         SetScenario scenario = scenario(contender);
         W4SetJoin.LeftSide left = new W4SetJoin.LeftSide();
@@ -94,7 +76,7 @@ class SetScenarioTest {
     }
 
     @ParameterizedTest
-    @MethodSource("appliers")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void apply_addsWhatTheDeltasAdd(Contender contender) {
         SetScenario scenario = scenario(contender);
         W5SetDelta.FullSet full = new W5SetDelta.FullSet();
@@ -105,12 +87,8 @@ class SetScenarioTest {
         assertEquals(SIZE, scenario.base.size());
     }
 
-    static List<Contender> joinersOfOtherSets() {
-        return Contender.takingPart(Measure.SET_JOIN_LOADED, SIZE);
-    }
-
     @ParameterizedTest
-    @MethodSource("joinersOfOtherSets")
+    @MethodSource("org.crdt4j.benchmarks.workload.Contender#stateBased")
     void loadedState_joinsLikeTheOriginal_andAnUnrelatedOneAddsAllItsElements(Contender contender) {
         SetScenario scenario = scenario(contender);
         W4SetJoin.LeftSide left = new W4SetJoin.LeftSide();

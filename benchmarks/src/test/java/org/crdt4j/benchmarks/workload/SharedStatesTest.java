@@ -37,7 +37,7 @@ class SharedStatesTest {
             }
         }
         assertEquals(List.of(), separate);
-        assertTrue(shared > 10, "found only " + shared);
+        assertTrue(shared >= 8, "found only " + shared);
     }
 
     private void look(Method method) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
 import java.util.List;
-import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.benchmarks.automerge.Automerge;
 import org.crdt4j.benchmarks.subject.Elements;
 import org.crdt4j.benchmarks.subject.WireSubject;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ class WireFormatTest {
 
     static List<WireFormat> formats() {
         return Arrays.stream(WireFormat.values())
-                .filter(format -> format.takesPart(Measure.WIRE_DECODE, SIZE))
+                .filter(format -> format != WireFormat.AUTOMERGE || Automerge.loads())
                 .toList();
     }
 

@@ -2,14 +2,14 @@
 package org.crdt4j.benchmarks.writes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.crdt4j.benchmarks.report.PerformancePage;
+import org.crdt4j.benchmarks.command.LibrarySuite;
+import org.crdt4j.benchmarks.report.Cell;
 import org.crdt4j.benchmarks.report.Results;
-import org.crdt4j.benchmarks.report.Section;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,10 +20,10 @@ final class WritesProbeTest {
     @Test
     void everyPair_deliversItsWrites_andFillsItsCellOfThePage() throws IOException {
         Results results = new Results(WritesProbe.measure(new WritesProbe.Extent(0, 1, Duration.ofMillis(20), 0)));
-        List<PerformancePage.Cell> cells = PerformancePage.read().cells().stream()
-                .filter(cell -> cell.measure().section() == Section.WRITES)
+        List<Cell> cells = LibrarySuite.create().part("gossip").orElseThrow().cells().stream()
+                .filter(cell -> cell.measure().startsWith("write-"))
                 .toList();
-        assertEquals(cells.size(), results.figures().size());
-        cells.forEach(cell -> assertTrue(cell.in(results).isPresent(), cell::toString));
+        assertFalse(cells.isEmpty());
+        assertEquals(List.of(), results.missing(cells));
     }
 }

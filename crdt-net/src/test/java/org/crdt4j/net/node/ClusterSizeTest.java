@@ -15,7 +15,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,8 +23,7 @@ import org.junit.jupiter.api.Test;
  * Measures the cost of a change in clusters of many nodes, on virtual time, with the real replicas and protocols: how long it takes to
  * reach every node, and how many bytes that needs. Lost packets are retransmitted, as by TCP. {@code -Dcrdt4j.sizes=100,1000
  * -Dcrdt4j.losses=0,0.1,0.3} measures other sizes and loss rates, all rates one after the other in the same cluster. The table is written
- * to {@code target/cluster-sizes.md}, and the figures as a benchmark result to {@code target/simulated.json}. Copied to
- * benchmarks/results, with commit and date filled in, {@code ./crdt bench --docs} draws them.
+ * to {@code target/cluster-sizes.md}.
  */
 @Tag("long")
 final class ClusterSizeTest {
@@ -70,27 +68,6 @@ final class ClusterSizeTest {
             double idle,
             double load) {
 
-        private List<String> results() {
-            return List.of(
-                    result("simulated-median", "nanoseconds", 1e6 * medianMillis),
-                    result("simulated-worst", "nanoseconds", 1e6 * worstMillis),
-                    result("simulated-hops", "count", hops),
-                    result("simulated-idle", "bytes", idle),
-                    result("simulated-load", "bytes", load),
-                    result("simulated-bytes", "bytes", bytesPerReceiver));
-        }
-
-        private String result(String measure, String unit, double value) {
-            return String.format(
-                    Locale.ROOT,
-                    "{\"measure\":\"%s\",\"size\":%d,\"contender\":\"LOST_%.0f\",\"%s\":%.0f}",
-                    measure,
-                    nodes,
-                    100 * loss,
-                    unit,
-                    value);
-        }
-
         @Override
         public String toString() {
             return String.format(
@@ -105,17 +82,6 @@ final class ClusterSizeTest {
                     load,
                     bytesPerReceiver);
         }
-    }
-
-    /** Returns the figures as a benchmark run, see benchmarks/results. */
-    private static String run(List<Row> rows) {
-        String head =
-                "{\"kind\":\"SIMULATED\",\"mode\":\"full\",\"only\":\"\",\"commit\":\"\",\"finished\":\"\",\"machine\":\"virtual"
-                        + " time\",\"jdk\":\""
-                        + System.getProperty("java.version") + "\",\"failed\":[],\"results\":[\n";
-        return head
-                + rows.stream().flatMap(row -> row.results().stream()).collect(Collectors.joining(",\n"))
-                + "\n]}\n";
     }
 
     private @Nullable SimulatedCluster<Counting> cluster;
@@ -214,6 +180,5 @@ final class ClusterSizeTest {
         Path file = Path.of("target", "cluster-sizes.md");
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.write(file, table);
-        Files.writeString(file.resolveSibling("simulated.json"), "[" + run(rows).strip() + "]\n");
     }
 }
