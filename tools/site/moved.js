@@ -14,6 +14,7 @@ export const MOVED = {
   'docs/internals/design/upload-rules.html': 'docs/extensions/internals/design/devices.html#rules-for-uploads',
   'docs/internals/mechanisms.html': 'docs/internals/design/replica.html#design-of-the-replica',
   'benchmarks/figures.html': 'docs/reference/performance.html#performance',
+  'docs/guide/record-details.html': 'docs/guide/records.html#constructors-and-accessors',
   'docs/operate/regular-calls.html': 'docs/operate/production.html#calls-to-make-regularly',
   'docs/operate/upgrade.html': 'docs/reference/compatibility.html#upgrading',
   'docs/reference/configuration.html': 'docs/reference/limits.html#configuration-and-limits',
@@ -22,11 +23,11 @@ export const MOVED = {
 // These pages still exist, but no longer have these anchors.
 export const MOVED_SECTIONS = {
   'docs/guide/records.html': {
-    'parts-that-are-hidden': 'docs/guide/record-details.html#parts-that-are-hidden',
-    'arrays-and-beans': 'docs/guide/record-details.html#arrays-and-beans',
-    'getters': 'docs/guide/record-details.html#getters',
-    'sealed-types': 'docs/guide/record-details.html#sealed-types',
-    'generic-records': 'docs/guide/record-details.html#generic-records',
+    'parts-that-are-hidden': 'docs/guide/records.html#deleting-a-record',
+    'arrays-and-beans': 'docs/guide/records.html#constructors-and-accessors',
+    'getters': 'docs/guide/records.html#constructors-and-accessors',
+    'sealed-types': 'docs/guide/records.html#how-components-merge',
+    'generic-records': 'docs/guide/records.html#how-components-merge',
   },
   'docs/reference/compatibility.html': {
     'from-140': 'docs/reference/compatibility.html#from-earlier-releases',
