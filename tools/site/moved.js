@@ -5,6 +5,13 @@ import { write } from './files.js';
 
 // The headings of a moved page keep their anchors. An address without an anchor leads to the one named here.
 export const MOVED = {
+  'docs/extensions/devices/testing.html': 'docs/extensions/devices/recipes.html#testing',
+  'docs/extensions/devices/troubleshooting.html': 'docs/extensions/devices/limits.html#a-device-does-not-synchronise',
+  'docs/extensions/differences.html': 'docs/extensions/#extensions',
+  'docs/extensions/spaces/expiry.html': 'docs/extensions/spaces/#expiry-and-tombstones',
+  'docs/extensions/spaces/troubleshooting.html': 'docs/extensions/spaces/limits.html#what-to-watch',
+  'docs/extensions/yjs/documents.html': 'docs/extensions/yjs/hooks.html#edit-from-java',
+  'docs/extensions/yjs/troubleshooting.html': 'docs/extensions/yjs/limits.html#an-editor-does-not-connect-or-save',
   'docs/internals/design/deadlines.html': 'docs/extensions/internals/design/spaces.html#deadlines',
   'docs/internals/design/identity.html': 'docs/internals/design/replica.html#replica-ids',
   'docs/internals/design/integrations.html': 'docs/extensions/internals/design/integrations.html#design-of-the-integrations',
@@ -42,9 +49,6 @@ export const MOVED_SECTIONS = {
   },
   'docs/extensions/devices/limits.html': {
     'downloads': 'docs/extensions/devices/limits.html#limits',
-  },
-  'docs/extensions/yjs/documents.html': {
-    'in-a-transaction': 'docs/guide/operations.html#in-a-transaction',
   },
   'docs/extensions/upgrade.html': {
     'from-140': 'docs/extensions/upgrade.html#from-earlier-releases',
