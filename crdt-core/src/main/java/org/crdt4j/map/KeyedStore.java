@@ -67,7 +67,10 @@ public record KeyedStore<S extends DotStore<S>>(DotSet alive, S child)
 
     @Override
     public KeyedStore<S> join(KeyedStore<S> other, JoinScope scope) {
-        return with(alive.join(other.alive, scope), child.join(other.child, scope));
+        DotSet joinedAlive = alive.join(other.alive, scope);
+        S joinedChild = child.join(other.child, scope);
+        boolean isTheirs = joinedChild != child && joinedChild == other.child && joinedAlive == other.alive;
+        return isTheirs ? other : with(joinedAlive, joinedChild);
     }
 
     private KeyedStore<S> with(DotSet newAlive, S newChild) {
