@@ -7,7 +7,7 @@ import org.crdt4j.benchmarks.report.Cell;
 /**
  * How long JMH measures one cell.
  *
- * @param forks the number of JVMs, or 0 to run in this one
+ * @param forks the number of JVMs
  * @param warmUps the iterations that do not count
  * @param iterations the iterations that count
  * @param millis the length of an iteration
@@ -16,7 +16,7 @@ import org.crdt4j.benchmarks.report.Cell;
 public record Effort(int forks, int warmUps, int iterations, int millis, int heapMiB) {
 
     /** Only shows that a benchmark runs. */
-    static final Effort SMOKE = new Effort(0, 0, 1, 5, 0);
+    static final Effort SMOKE = new Effort(1, 0, 1, 5, 2_048);
 
     /** Returns the usual effort for a published figure: three JVMs with three iterations of a second. Plain Java warms up for 2 s. */
     public static Function<Cell, Effort> warmingUp(int seconds) {

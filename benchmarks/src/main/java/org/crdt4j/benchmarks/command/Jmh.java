@@ -38,6 +38,9 @@ final class Jmh {
             "params",
             "primaryMetric");
 
+    /** The transport of Pekko needs this. */
+    static final String OPENS = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";
+
     private Jmh() {}
 
     /** Returns the entry of the time, and one of the allocated bytes if they are wanted. These include a setup for each invocation. */
@@ -97,6 +100,7 @@ final class Jmh {
                         "-Xms" + effort.heapMiB() + "m",
                         "-Xmx" + effort.heapMiB() + "m",
                         "-XX:+UseG1GC",
+                        OPENS,
                         "-XX:+AlwaysPreTouch",
                         // Touching huge pages takes a third of the time. Not every system supports them.
                         "-XX:+IgnoreUnrecognizedVMOptions",

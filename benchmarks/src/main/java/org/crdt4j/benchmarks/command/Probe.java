@@ -31,6 +31,7 @@ public record Probe(Class<?> main, int heapMiB, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMiB + "m",
+                Jmh.OPENS,
                 // JOL can read these objects without it, but throws an exception for each inaccessible field.
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "--add-opens=java.base/java.util=ALL-UNNAMED",

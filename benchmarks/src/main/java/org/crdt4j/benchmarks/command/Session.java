@@ -52,7 +52,7 @@ record Session(Path repository, PrintStream progress) {
         return new Run(commit, now, machine(), System.getProperty("java.version"), versions, entries);
     }
 
-    /** Runs each JMH benchmark of a part once, in this JVM. Its times mean nothing, so other benchmarks may run meanwhile. */
+    /** Runs each JMH benchmark of a part once. Its times mean nothing, so other benchmarks may run meanwhile. */
     void smoke(Part part) throws IOException {
         System.setProperty("jmh.ignoreLock", "true");
         List<Cell> missing = new Results(benchmarks(part.withEffort(_ -> Effort.SMOKE))).missing(part.cells());

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -20,7 +21,7 @@ import org.crdt4j.op.OpCounterMap;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.set.AddWinsSet;
-import org.openjdk.jmh.annotations.TearDown;
+import org.jspecify.annotations.Nullable;
 
 /** Jobs that must not copy a large object, and the opening of a stored replica. */
 public final class ReplicaJobs {
@@ -137,7 +138,7 @@ public final class ReplicaJobs {
     public abstract static class Open extends Job {
 
         private final int size;
-        private WorkingDirectory directory;
+        private @Nullable WorkingDirectory directory;
 
         Open(int size) {
             this.size = size;
@@ -160,7 +161,8 @@ public final class ReplicaJobs {
 
         private Replica open() {
             return Replica.builder("stored")
-                    .storage(DurableStorage.open(directory.path(), Durability.PROCESS_CRASH))
+                    .storage(DurableStorage.open(
+                            Objects.requireNonNull(directory).path(), Durability.PROCESS_CRASH))
                     .open();
         }
 
@@ -192,7 +194,6 @@ public final class ReplicaJobs {
         }
 
         @Override
-        @TearDown
         public void close() throws IOException {
             super.close();
             if (directory != null) {
