@@ -16,7 +16,7 @@ updates:
   # The packages of the benchmarks are left out, since the published figures belong to their versions.
   - package-ecosystem: npm
     directories:
-      - /examples/src/*/js
+      - /extensions/examples/src/main/js
       - /extensions/*/src/test/js
       - /tools/site
     schedule:

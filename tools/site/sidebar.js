@@ -4,7 +4,7 @@
 import { posix as path } from 'node:path';
 import { filesBelow, read } from './files.js';
 
-const OVERVIEWS = ['docs/index.md', 'docs/extensions/index.md'];
+const OVERVIEWS = ['docs/index.md', 'extensions/docs/index.md'];
 const FIRST = ['index.md', 'docs/index.md', 'docs/tutorial.md'];
 // The pages in the same row of the table as this one form a section of their own.
 const LATE_EVENTS = 'docs/guide/late-events.md';
@@ -46,7 +46,7 @@ export function sidebar(folder) {
   }
   const folderItems = parent => tree(parent, below(parent));
 
-  const extensions = folderItems('docs/extensions');
+  const extensions = folderItems('extensions/docs');
   const internals = folderItems('docs/internals');
   const lateEvents = take(page => late.includes(page)).map(item);
   const library = take(page => /^(index\.md|docs\/[^/]+)$/.test(page)).map(item);

@@ -76,7 +76,7 @@ test('dead links and loads from outside are found in the built site', context =>
 test('the navigation follows the table of contents, and has the pages that it lacks', context => {
   const folder = folderWith(context, {
     'docs/index.md': '# Manual\n| [c](guide/c.md), [b](guide/b.md) |\n| [l](guide/late-events.md), [r](guide/rides.md) |\n',
-    'docs/extensions/index.md': '# Extensions\n| none |\n',
+    'extensions/docs/index.md': '# Extensions\n| none |\n',
     'docs/releases/1.0.0.md': '# 1.0.0',
     ...Object.fromEntries(['a', 'b', 'c', 'late-events', 'rides'].map(name => [`docs/guide/${name}.md`, `# ${name}`])),
   });

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.crdt4j.testing.Repository;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ final class SourceFoldersTest {
     @Test
     void modules_compileOnlyTheirOwnFolders() throws IOException {
         Set<String> foreign = new TreeSet<>();
-        try (Stream<Path> folders = Files.walk(REPOSITORY, 2)) {
+        try (Stream<Path> folders = Files.walk(REPOSITORY, 3)) {
             for (Path module : folders.toList()) {
                 Path pom = module.resolve("pom.xml");
                 if (Files.isRegularFile(pom)) {
@@ -35,13 +36,15 @@ final class SourceFoldersTest {
                 }
             }
         }
-        assertEquals(
-                Set.of(
-                        "crdt-core: ../tools/crdt-testkit/src/main/java",
-                        "spring-boot-3: ../../extensions/crdt4j-spring-boot-starter/src/test-support/java",
-                        "spring-boot-3: ../../extensions/crdt4j-spring-boot-starter/src/test/java",
-                        "spring-boot-3: ../spring-jpa/src/test/java",
-                        "spring-modes-3: ../spring-modes/src/test/java"),
-                foreign);
+        Set<String> expected = new TreeSet<>(Set.of("crdt-core: ../tools/laws/src/main/java"));
+        if (Repository.hasExtensions()) {
+            expected.addAll(Set.of(
+                    "crdt-testkit: ${further.sources}",
+                    "spring-boot-3: ../../crdt4j-spring-boot-starter/src/test-support/java",
+                    "spring-boot-3: ../../crdt4j-spring-boot-starter/src/test/java",
+                    "spring-boot-3: ../spring-jpa/src/test/java",
+                    "spring-modes-3: ../spring-modes/src/test/java"));
+        }
+        assertEquals(expected, foreign);
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.crdt4j.testing.Repository;
 
 /**
  * A released version of the library beside today's, in one process. Programs of the tests run on its classes, as they would after an
@@ -101,21 +102,23 @@ public enum ReleasedVersion {
 
     /** {@return the jars of this release} */
     public List<Path> jars() {
-        try (Stream<Path> jars = Files.list(folder(toString()))) {
-            return jars.sorted().toList();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        List<Path> jars = new ArrayList<>();
+        for (Path folder : folders()) {
+            try (Stream<Path> files = Files.list(folder)) {
+                files.sorted().forEach(jars::add);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
         }
+        return jars;
     }
 
     /** {@return the jar of a module, such as crdt-core} */
     public Path jar(String module) {
-        return folder(toString()).resolve(module + ".jar");
-    }
-
-    /** {@return the folder with the API of this release, which has a jar for each module} */
-    public Path api() {
-        return folder("api/" + this);
+        return jars().stream()
+                .filter(jar -> jar.endsWith(module + ".jar"))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(this + " has no jar of " + module));
     }
 
     /* A module's program uses shared test code, and a shared program loads a module's workloads by their names. */
@@ -136,16 +139,17 @@ public enum ReleasedVersion {
         }
     }
 
-    /* Tests run in the directory of their module, which is one or two levels below the root. */
-    private Path folder(String name) {
-        Path root = Files.isDirectory(Path.of("..", "checks", "released")) ? Path.of("..") : Path.of("..", "..");
-        return Stream.of("checks", "target")
-                .map(parent -> root.resolve(parent).resolve("released").resolve(name))
+    private List<Path> folders() {
+        List<Path> folders = Stream.of("checks", "extensions/checks", "target")
+                .map(parent -> Repository.ROOT.resolve(parent, "released", toString()))
                 .filter(Files::isDirectory)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("The jars of " + this + " are not in the checkout."
-                        + " Run .ci/older-jars, which takes them from git's history."
-                        + " A test that always needs them has to have the tag \"older\"."));
+                .toList();
+        if (folders.isEmpty()) {
+            throw new IllegalStateException("The jars of " + this + " are not in the checkout."
+                    + " Run .ci/older-jars, which takes them from git's history."
+                    + " A test that always needs them has to have the tag \"older\".");
+        }
+        return folders;
     }
 
     /** Never falls back to today's classes, except for the interface. */

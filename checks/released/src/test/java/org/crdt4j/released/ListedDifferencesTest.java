@@ -10,19 +10,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.crdt4j.testing.Repository;
 import org.junit.jupiter.api.Test;
 
 /** Each listed difference from the last release has an upgrade step on the pages, or says why the manual's programs do not meet it. */
-final class ListedDifferencesTest {
+class ListedDifferencesTest {
     private static final String STEP = "step: ";
     private static final String NO_STEP = "no step: ";
+
+    /** Returns the page with the steps that the changelog leaves out. */
+    Path upgradePage() {
+        return Repository.ROOT.resolve("docs/reference/compatibility.md");
+    }
 
     @Test
     void eachDifference_hasItsUpgradeStep() throws IOException {
         String heading = "### From " + ReleasedVersion.last();
-        String steps = tableOfBreaks()
-                + section(heading, Files.readString(Path.of("../../docs/reference/compatibility.md")))
-                + section(heading, Files.readString(Path.of("../../docs/extensions/upgrade.md")));
+        String steps = tableOfBreaks() + section(heading, Files.readString(upgradePage()));
 
         List<String> unmet = Stream.of(ListedDifferences.ofApi(), ListedDifferences.ofResults())
                 .flatMap(lines -> lines.values().stream())
@@ -35,13 +39,14 @@ final class ListedDifferencesTest {
                 List.of(),
                 unmet,
                 "The last column is \"step: WORDS\", with words from the changelog's table of breaks or from the section \""
-                        + heading + "\" of compatibility.md or upgrade.md. It is \"no step: REASON\" if no program of"
+                        + heading + "\" of " + upgradePage().getFileName()
+                        + ". It is \"no step: REASON\" if no program of"
                         + " the manual meets the difference.");
     }
 
     @Test
     void eachEditOfTheManualsPrograms_isAStepOfTheChangelog() throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("programs.patch"));
+        List<String> lines = Files.readAllLines(Repository.ROOT.resolve("checks/released/programs.patch"));
         String table = tableOfBreaks();
 
         for (int index = 1; index < lines.size(); index++) {
@@ -56,7 +61,7 @@ final class ListedDifferencesTest {
 
     /* The last release stays in the changelog until the next snapshot begins, and its breaks must not count. */
     private static String tableOfBreaks() throws IOException {
-        String changelog = Files.readString(Path.of("../../CHANGELOG.md"));
+        String changelog = Files.readString(Repository.ROOT.resolve("CHANGELOG.md"));
         return changelog.contains("\n## " + ReleasedVersion.last()) ? "" : section("### Breaks", changelog);
     }
 

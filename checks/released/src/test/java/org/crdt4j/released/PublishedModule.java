@@ -13,11 +13,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A module with classes that the profile {@code release} publishes. */
-record PublishedModule(String name, Path sources) {
+/**
+ * A module with classes that the profile {@code release} publishes.
+ *
+ * @param sources its own folder of sources, and then any further one
+ */
+record PublishedModule(String name, List<Path> sources) {
     private static final Path PROJECT = Path.of("..", "..");
 
-    /** Reads them from the POMs, so that a new module cannot be left out. A release builds no module that a profile adds. */
+    /** Reads those of the library or of the extensions from the POM two folders up, so that a new module cannot be left out. A release builds no module that a profile adds. */
     static List<PublishedModule> all() throws IOException {
         String project = Files.readString(PROJECT.resolve("pom.xml"));
         String withoutProfiles = project.substring(0, project.indexOf("<profiles>"));
@@ -27,9 +31,11 @@ record PublishedModule(String name, Path sources) {
             Path sources = home.resolve(
                     Files.isDirectory(home.resolve("src/main/kotlin")) ? "src/main/kotlin" : "src/main/java");
             if (Files.isDirectory(sources)) {
-                String name = find("(?s)</parent>.*?<artifactId>(.+?)<", Files.readString(home.resolve("pom.xml")))
-                        .get(0);
-                modules.add(new PublishedModule(name, sources));
+                String pom = Files.readString(home.resolve("pom.xml"));
+                List<Path> folders = new ArrayList<>(List.of(sources));
+                find("<further.sources>(.+?)<", pom).forEach(further -> folders.add(home.resolve(further)));
+                modules.add(new PublishedModule(
+                        find("(?s)</parent>.*?<artifactId>(.+?)<", pom).getFirst(), folders));
             }
         }
         return modules;
@@ -50,43 +56,45 @@ record PublishedModule(String name, Path sources) {
 
     /** Returns whether the module is written in Kotlin. Its files have only functions, so each becomes a class whose name ends in Kt. */
     boolean isKotlin() {
-        return sources.endsWith("kotlin");
+        return sources.getFirst().endsWith("kotlin");
     }
 
     /** Returns the source files of the exported packages. */
     List<Path> exportedSources() throws IOException {
         List<String> exported = exportedPackages();
-        return types().stream()
-                .filter(type -> exported.contains(type.getParent().toString().replace(File.separatorChar, '.')))
-                .map(sources::resolve)
-                .toList();
+        List<Path> files = new ArrayList<>();
+        for (Path folder : sources) {
+            types(folder).stream()
+                    .filter(type ->
+                            exported.contains(type.getParent().toString().replace(File.separatorChar, '.')))
+                    .forEach(type -> files.add(folder.resolve(type)));
+        }
+        return files;
     }
 
     /** A module without a descriptor exports everything. */
     private List<String> exportedPackages() throws IOException {
-        for (Path directory : List.of(sources, sources.resolveSibling("module"))) {
-            Path descriptor = directory.resolve("module-info.java");
-            if (Files.exists(descriptor)) {
-                return find("(?m)^\\s*exports ([\\w.]+);", Files.readString(descriptor));
-            }
+        Path descriptor = sources.getFirst().resolve("module-info.java");
+        if (Files.exists(descriptor)) {
+            return find("(?m)^\\s*exports ([\\w.]+);", Files.readString(descriptor));
         }
-        return types().stream()
+        return types(sources.getFirst()).stream()
                 .map(type -> type.getParent().toString().replace(File.separatorChar, '.'))
                 .distinct()
                 .toList();
     }
 
-    private List<Path> types() throws IOException {
-        try (Stream<Path> files = Files.walk(sources)) {
+    private static List<Path> types(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.getFileName().toString().matches("\\w+\\.(java|kt)"))
-                    .map(sources::relativize)
+                    .map(folder::relativize)
                     .toList();
         }
     }
 
     /** Returns the jar or the directory from which this test has the module's classes. */
     private Path classes() throws IOException, URISyntaxException {
-        Path type = types().get(0);
+        Path type = types(sources.getFirst()).get(0);
         URL file = getClass()
                 .getResource("/"
                         + type.toString()
@@ -94,7 +102,7 @@ record PublishedModule(String name, Path sources) {
                                 .replace(".java", ".class")
                                 .replace(".kt", "Kt.class"));
         if (file == null) {
-            throw new AssertionError(name + " is published, so make it a dependency in checks/released/pom.xml");
+            throw new AssertionError(name + " is published, so make it a dependency of this module");
         }
         if (file.openConnection() instanceof JarURLConnection jar) {
             return Path.of(jar.getJarFileURL().toURI());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -87,7 +88,11 @@ final class RandomCallsTest {
         log.setLevel(Level.OFF);
         try {
             return Comparison.between(
-                    released(), newer, ReleasedVersion.last().api().resolve("crdt-core.jar"), SUBJECTS, SEEDS);
+                    released(),
+                    newer,
+                    Path.of("api", ReleasedVersion.last().toString(), "crdt-core.jar"),
+                    SUBJECTS,
+                    SEEDS);
         } finally {
             log.setLevel(level);
         }

@@ -23,8 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code api/VERSION} has the API of the last release, and {@code api/MODULE.txt} lists today's. {@code -Dapi=record} rewrites the lists, and
  * {@code -Dapi=VERSION} saves today's API as that of a new release. Neither records what is {@code @InternalApi}.
  */
-final class ReleasedApiTest {
+class ReleasedApiTest {
     private static final Path API = Path.of("api");
+    private static final Path RELEASED = API.resolve(ReleasedVersion.last().toString());
     private static final String COMMAND = System.getProperty("api", "");
 
     static List<PublishedModule> modules() throws IOException {
@@ -35,7 +36,7 @@ final class ReleasedApiTest {
     void breaksOfTheReleasedApi_areTheListedOnes() throws Exception {
         Set<String> breaks = new TreeSet<>();
         for (PublishedModule module : modules()) {
-            Path jar = ReleasedVersion.last().api().resolve(module.name() + ".jar");
+            Path jar = RELEASED.resolve(module.name() + ".jar");
             if (Files.exists(jar)) {
                 byte[] released = Files.readAllBytes(jar);
                 byte[] today = PromisedApi.of(module.api());
@@ -46,7 +47,7 @@ final class ReleasedApiTest {
         Set<String> listed = ListedDifferences.ofApi().keySet();
         assertTrue(
                 breaks.equals(listed),
-                () -> "Break a program only where users gain, and list each break in checks/released/api/allowed.txt:"
+                () -> "Break a program only where users gain, and list each break in api/allowed.txt of this module:"
                         + onlyIn(breaks, listed, "not listed: ") + onlyIn(listed, breaks, "listed, but no break: "));
     }
 
@@ -63,20 +64,20 @@ final class ReleasedApiTest {
             Files.write(release.resolve(module.name() + ".jar"), promised, StandardOpenOption.CREATE_NEW);
         }
         String advice =
-                "\nIf that is meant to be published, run: mvn test -pl checks/released -am -Dtest=ReleasedApiTest -Dapi=record";
+                "\nIf that is meant to be published, run: mvn test -pl extensions/checks/released -am '-Dtest=ReleasedApi*Test' -Dapi=record";
         assertTrue(Files.exists(file), module + " is not recorded." + advice);
         List<String> recorded = Files.readAllLines(file);
         assertTrue(
                 recorded.equals(today),
-                () -> "The API of " + module + " differs from checks/released/" + file + ":"
-                        + onlyIn(recorded, today, "- ") + onlyIn(today, recorded, "+ ") + advice);
+                () -> "The API of " + module + " differs from " + file + ":" + onlyIn(recorded, today, "- ")
+                        + onlyIn(today, recorded, "+ ") + advice);
     }
 
     @Test
     void releasedModules_areStillPublished() throws IOException {
         List<String> published =
                 modules().stream().map(module -> module.name() + ".jar").toList();
-        try (Stream<Path> jars = Files.list(ReleasedVersion.last().api())) {
+        try (Stream<Path> jars = Files.list(RELEASED)) {
             jars.forEach(
                     jar -> assertTrue(published.contains(jar.getFileName().toString()), jar + " is not published"));
         }

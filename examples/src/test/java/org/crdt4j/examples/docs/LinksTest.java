@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.crdt4j.testing.Repository;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,8 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class LinksTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
-    private static final Pattern FOR_USERS = Pattern.compile(
-            "README\\.md|docs/((tutorial|eventual).*\\.md|(types|guide|operate|extensions|reference)/(?!internals/).*)");
+    private static final Pattern FOR_USERS =
+            Pattern.compile("README\\.md|docs/((tutorial|eventual).*\\.md|(types|guide|operate|reference)/.*)"
+                    + "|extensions/(README\\.md|docs/(?!internals/).*)");
     private static final String DESIGN = "/internals/design/";
 
     /* Allows annotations such as @SpringBootTest, and links to the source of an example. */
@@ -133,6 +135,8 @@ final class LinksTest {
         String name = target.getPath().substring(1);
         if (name.startsWith("..")) {
             complaints.add(from.name() + ": " + link + " is not in the repository");
+        } else if (name.startsWith("extensions/") && !Repository.hasExtensions()) {
+            return;
         } else if (!Files.exists(repository.resolve(name))) {
             complaints.add(from.name() + ": there is no " + name);
         } else if (target.getFragment() != null) {

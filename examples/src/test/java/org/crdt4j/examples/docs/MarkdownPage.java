@@ -53,14 +53,17 @@ record MarkdownPage(
         }
     }
 
-    /** Returns all pages of a repository for users: those in its root, in its modules, below docs, and that on older releases. */
+    /** Returns all pages of a repository for users: those in its root, in its modules, below the two folders docs, and that on older releases. */
     static List<MarkdownPage> all(Path repository) throws IOException {
         List<MarkdownPage> pages = new ArrayList<>();
+        Path extensions = repository.resolve("extensions/docs");
         try (Stream<Path> upper = Files.walk(repository, 2);
-                Stream<Path> docs = Files.walk(repository.resolve("docs"))) {
+                Stream<Path> docs = Files.walk(repository.resolve("docs"));
+                Stream<Path> ofExtensions = Files.exists(extensions) ? Files.walk(extensions) : Stream.empty()) {
             for (Path file : Stream.of(
                             upper,
                             docs,
+                            ofExtensions,
                             Stream.of(repository.resolve(OLDER_RELEASES)).filter(Files::exists))
                     .flatMap(files -> files)
                     .filter(file -> file.toString().endsWith(".md"))

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.crdt4j.testing.Repository;
 import org.junit.jupiter.api.Test;
 
 /** Every Java block on a page is a snippet that is compiled and run, or a sketch that is listed here. */
@@ -19,16 +20,18 @@ final class SnippetsTest {
     private static final List<Path> SOURCES = List.of(
             Path.of("src/main/java/org/crdt4j/examples/recipes"),
             Path.of("tutorial"),
+            Path.of("../extensions/examples/src/test/java/org/crdt4j/examples/snippets"),
+            Path.of("../extensions/examples/src/test/java/org/crdt4j/examples/snippets/programs"),
             Path.of("src/test/java/org/crdt4j/examples/snippets"),
             Path.of("src/test/java/org/crdt4j/examples/snippets/programs"),
             Path.of("../extensions/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"),
             Path.of("../extensions/crdt4j-spring-boot-starter/src/test-support/java/org/crdt4j/spring/shop"),
-            Path.of("../checks/spring-modes/src/test/java/org/crdt4j/spring/modes"),
-            Path.of("../checks/spark/src/test/java/org/crdt4j/checks/jobs"),
-            Path.of("../checks/flink/src/test/java/org/crdt4j/checks/jobs"),
-            Path.of("../checks/hazelcast/src/test/java/org/crdt4j/checks/jobs"),
-            Path.of("../checks/android/src/test/kotlin/com/example/shopping"),
-            Path.of("../checks/android/src/test/kotlin/com/example/shopping/model"));
+            Path.of("../extensions/checks/spring-modes/src/test/java/org/crdt4j/spring/modes"),
+            Path.of("../checks/engines/spark/src/test/java/org/crdt4j/checks/jobs"),
+            Path.of("../checks/engines/flink/src/test/java/org/crdt4j/checks/jobs"),
+            Path.of("../checks/engines/hazelcast/src/test/java/org/crdt4j/checks/jobs"),
+            Path.of("../extensions/checks/android/src/test/kotlin/com/example/shopping"),
+            Path.of("../extensions/checks/android/src/test/kotlin/com/example/shopping/model"));
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
 
     /* The packages and classes whose opening comment has an example. */
@@ -46,7 +49,7 @@ final class SnippetsTest {
             "crdt-core/src/main/java/org/crdt4j/set/AddWinsSet.java",
             "crdt-core/src/main/java/org/crdt4j/replica/package-info.java",
             "crdt-net/src/main/java/org/crdt4j/net/node/package-info.java",
-            "tools/crdt-testkit/src/main/java/org/crdt4j/testkit/package-info.java");
+            "tools/laws/src/main/java/org/crdt4j/testkit/package-info.java");
 
     /* Outlines of interfaces that cannot be compiled as shown. */
     private static final Set<String> SKETCHES = Set.of(
@@ -68,6 +71,9 @@ final class SnippetsTest {
     void pages_showWhatIsRun() throws IOException {
         Snippets snippets = new Snippets();
         for (Path directory : SOURCES) {
+            if (directory.startsWith("../extensions") && !Repository.hasExtensions()) {
+                continue;
+            }
             try (Stream<Path> sources = Files.list(directory)) {
                 for (Path source : sources.sorted().toList()) {
                     if (Files.isRegularFile(source) && !source.endsWith("package-info.java")) {
@@ -81,7 +87,11 @@ final class SnippetsTest {
         for (String javadoc : JAVADOC) {
             pages.add(MarkdownPage.javadoc(javadoc, Files.readAllLines(REPOSITORY.resolve(javadoc))));
         }
-        assertEquals(List.of(), snippets.complaintsAbout(pages, SKETCHES));
+        List<String> complaints = new ArrayList<>(snippets.complaintsAbout(pages, SKETCHES));
+        if (!Repository.hasExtensions()) { // the programs that need a driver of a database are there too
+            complaints.removeIf(complaint -> complaint.contains("there is no snippet"));
+        }
+        assertEquals(List.of(), complaints);
     }
 
     @Test

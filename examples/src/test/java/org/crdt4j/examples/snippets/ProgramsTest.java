@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * print exactly what its comments announce after the word "prints", in their order.
  */
 @Timeout(300)
-final class ProgramsTest {
+class ProgramsTest {
 
     private static final String PACKAGE = "org.crdt4j.examples.snippets.programs";
     private static final Path FOLDER = Path.of("src/test/java", PACKAGE.split("[.]", -1));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real providers behind a filter that checks tokens. Pages renew their tokens with the code of docs/extensions/spring-boot.md. */
+/** The real providers behind a filter that checks tokens. Pages renew their tokens with the code of extensions/docs/spring-boot.md. */
 @Tag("slow")
 @Timeout(600)
 final class ExpiringLoginsTest {
@@ -124,7 +124,7 @@ final class ExpiringLoginsTest {
     }
 
     private static String functionsOfTheManual() throws IOException {
-        String page = Files.readString(Path.of("../../docs/extensions/spring-boot.md"));
+        String page = Files.readString(Path.of("../docs/spring-boot.md"));
         int start = page.indexOf("function renewWebsocket");
         return String.join(
                 ";", page.substring(start, page.indexOf("```", start)).lines().toList());

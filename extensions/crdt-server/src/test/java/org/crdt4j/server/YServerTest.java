@@ -148,7 +148,7 @@ final class YServerTest {
 
     @Test
     void lineOfTheManual_stopsRefusedProviders_untilTheyConnectAgain() throws Exception {
-        String line = Files.readAllLines(Path.of("../../docs/extensions/yjs/README.md")).stream()
+        String line = Files.readAllLines(Path.of("../docs/yjs/README.md")).stream()
                 .filter(each -> each.startsWith("provider.on(") && each.contains("shouldConnect"))
                 .findFirst()
                 .orElseThrow();

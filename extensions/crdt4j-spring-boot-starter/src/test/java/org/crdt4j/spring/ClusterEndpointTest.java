@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
-/** What the endpoint shows and does. The module checks/spring-modes tests it over HTTP. */
+/** What the endpoint shows and does. The module extensions/checks/spring-modes tests it over HTTP. */
 @Tag("long")
 final class ClusterEndpointTest {
 

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.yaml.snakeyaml.Yaml;
 
-/** docs/extensions/spring-boot.md and docs/operate/orders.yaml name the properties as they are. */
+/** extensions/docs/spring-boot.md and docs/operate/orders.yaml name the properties as they are. */
 final class PagesTest {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(crdt4j\\.[\\w.-]+)` \\| (?:`([^`]*)`)?");
 
     private static String page(String name) throws IOException {
-        return Files.readString(Path.of("../../docs", name));
+        return Files.readString(Path.of("../..", name));
     }
 
     /* by name, with the default or an empty text */
@@ -51,7 +51,7 @@ final class PagesTest {
     void everyProperty_isOnThePageWithItsDefault() throws IOException {
         Map<String, String> listed = new TreeMap<>();
         for (MatchResult row :
-                ROW.matcher(page("extensions/spring-boot.md")).results().toList()) {
+                ROW.matcher(page("extensions/docs/spring-boot.md")).results().toList()) {
             listed.put(row.group(1), row.group(2) == null ? "" : row.group(2));
         }
         Map<String, String> expected = properties("crdt4j.", CrdtProperties.class);
@@ -63,7 +63,7 @@ final class PagesTest {
     @Test
     void variablesOfThePods_areProperties() throws IOException {
         List<String> names = new ArrayList<>();
-        new Yaml().loadAll(page("operate/orders.yaml")).forEach(object -> collectVariables(object, names));
+        new Yaml().loadAll(page("docs/operate/orders.yaml")).forEach(object -> collectVariables(object, names));
         List<String> known = properties("crdt4j.", CrdtProperties.class).keySet().stream()
                 .map(name -> name.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT))
                 .toList();

@@ -101,7 +101,7 @@ final class QuickStartTest {
 
     @Test
     void settingsForTests_keepContextsApartFromEachOtherAndFromARunningInstance() throws IOException {
-        String page = Files.readString(Path.of("../../docs/extensions/spring-boot.md"));
+        String page = Files.readString(Path.of("../docs/spring-boot.md"));
         Matcher block = Pattern.compile("(?s)## Tests.*?```yaml(.*?)```").matcher(page);
         assertTrue(block.find());
         Path ofTests = Files.writeString(directory.resolve("test.yaml"), block.group(1));

@@ -26,7 +26,7 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.UserCredentialsDataSourceAdapter;
 import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 
-/** From which kinds of {@code DataSource} the store gets a pool of its own. The tests in checks/spring-jpa try its settings on PostgreSQL. */
+/** From which kinds of {@code DataSource} the store gets a pool of its own. The tests in extensions/checks/spring-jpa try its settings on PostgreSQL. */
 final class StorePoolTest {
 
     @TempDir

@@ -36,7 +36,7 @@ public final class ExtensionsMain {
           --max-awareness SIZE    how much awareness a connection may keep in a document (default: 60000)
           --max-per-socket COUNT  how many documents Hocuspocus may open on one socket (default: 100)
           --memory SIZE           the heap for all open documents (default: a quarter of the maximum)
-        It runs until SIGTERM or Ctrl-C. docs/extensions/yjs/serve.md has the requests and the answers.
+        It runs until SIGTERM or Ctrl-C. extensions/docs/yjs/serve.md has the requests and the answers.
         """;
 
     private static final String IMPORT = """

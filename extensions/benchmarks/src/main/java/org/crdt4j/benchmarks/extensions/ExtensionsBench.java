@@ -29,7 +29,7 @@ public final class ExtensionsBench {
     /** Reads the template, and returns the suite. */
     public static Suite suite() throws IOException {
         List<Page> pages = List.of(new Page(
-                "docs/extensions/performance.md", Template.read(ExtensionsBench.class, "performance.md.in"), true));
+                "extensions/docs/performance.md", Template.read(ExtensionsBench.class, "performance.md.in"), true));
         List<Part> parts = List.of(
                 Part.of("spaces", 2, pages, "spaces-.*")
                         .withProbes(
@@ -45,6 +45,6 @@ public final class ExtensionsBench {
                                 Peer.npm("Hocuspocus", EditorsProbe.class, "@hocuspocus/server"),
                                 Peer.npm("@y/websocket-server", EditorsProbe.class, "@y/websocket-server")),
                 Part.of("cache", 1, pages, "CacheHit.*").withPeers(Peer.maven("Caffeine", ExtensionsBench.class)));
-        return new Suite("./crdt bench --extensions", "benchmarks/results/extensions", pages, parts);
+        return new Suite("./crdt bench --extensions", "extensions/benchmarks/results", pages, parts);
     }
 }

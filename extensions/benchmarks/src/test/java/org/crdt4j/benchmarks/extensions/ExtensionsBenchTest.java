@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class ExtensionsBenchTest {
 
-    private static final Path REPOSITORY = Path.of("..");
+    private static final Path REPOSITORY = Path.of("../..");
 
     @Test
     void pages_areWhatTheStoredResultsSay() throws IOException {

@@ -28,7 +28,7 @@ final class OperationsOfExtensionsTest {
         List<Class<?>> types = new ArrayList<>();
         for (PublishedModule module : PublishedModule.all()) {
             if (!module.name().equals("crdt-core") && !module.isKotlin()) {
-                types.addAll(operationBasedTypesIn(module.sources()));
+                types.addAll(operationBasedTypesIn(module.sources().getFirst()));
             }
         }
         assertTrue(types.stream().anyMatch(type -> type.getPackageName().equals("org.crdt4j.yjs")), types::toString);

@@ -231,7 +231,7 @@ class PageTest {
     @Test
     fun thePageShowsTheseSnippetsAndNoOtherKotlin() {
         val snippets = SOURCES.walk().filter { it.isFile }.flatMap { all("(?ms)^// snippet: [\\w-]+\n(.*?)^// end", it.readText()) }
-        val page = File("../../docs/extensions/kotlin.md").readText()
+        val page = File("../docs/kotlin.md").readText()
 
         assertEquals(snippets.sorted().toList(), all("(?ms)^```kotlin\n(.*?)^```", page).sorted())
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Lets data expire in spaces that are not opened. {@code DueSpaces} is the entry point, and docs/extensions/internals/design/spaces.md has the reasons.
+ * Lets data expire in spaces that are not opened. {@code DueSpaces} is the entry point, and extensions/docs/internals/design/spaces.md has the reasons.
  *
  * <p>Invariants:
  *

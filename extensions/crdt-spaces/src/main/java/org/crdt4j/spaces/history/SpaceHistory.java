@@ -216,7 +216,7 @@ public final class SpaceHistory {
 
     /**
      * Drops all revisions and named versions, and keeps only the present state. Afterwards, content that was removed is in no row of the store, with
-     * the exceptions in docs/extensions/spaces/history.md. Backups and clients keep their own copies.
+     * the exceptions in extensions/docs/spaces/history.md. Backups and clients keep their own copies.
      *
      * <p>This also works without {@code keepHistory()}, since the log has recent changes in any case.
      */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What clients and servers say to each other; {@code docs/extensions/internals/formats.md} has the bytes. Not exported.
+ * What clients and servers say to each other; {@code extensions/docs/internals/formats.md} has the bytes. Not exported.
  *
  * <p>The client pulls. The server tells it once that a space has changed, and then waits for a request, so a slow client costs no queue.
  * Neither side sends a change before its own store has it: after a crash, it would make other events with the same numbers.

@@ -15,7 +15,7 @@
  *   <li>The codes from 4400 end a connection for good. They are for refused users, deleted documents, and invalid messages.
  * </ul>
  *
- * <p>The reasons for the design are in docs/extensions/internals/design/integrations.md.
+ * <p>The reasons for the design are in extensions/docs/internals/design/integrations.md.
  */
 @NullMarked
 package org.crdt4j.yjs.endpoint;

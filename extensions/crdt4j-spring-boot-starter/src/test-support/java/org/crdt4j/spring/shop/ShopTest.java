@@ -39,7 +39,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** One web application, seen from outside. It runs on Spring Boot 4, and in checks/spring-boot-3 on 3.5. */
+/** One web application, seen from outside. It runs on Spring Boot 4, and in extensions/checks/spring-boot-3 on 3.5. */
 @Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class ShopTest {

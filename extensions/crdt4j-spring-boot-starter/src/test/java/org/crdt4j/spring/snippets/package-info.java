@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The code on docs/extensions/spring-boot.md. */
+/** The code on extensions/docs/spring-boot.md. */
 package org.crdt4j.spring.snippets;

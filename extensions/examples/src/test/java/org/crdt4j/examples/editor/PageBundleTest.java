@@ -22,6 +22,6 @@ class PageBundleTest {
         String bundle = Files.readString(Path.of("src/main/resources/org/crdt4j/examples/editor/page.bundle.js"));
         assertTrue(
                 bundle.startsWith("// Built from src/main/js " + hash),
-                "run in examples/src/main/js: npm ci && npm run build");
+                "run in extensions/examples/src/main/js: npm ci && npm run build");
     }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The program of docs/extensions/spaces/shops.md. */
+/** The program of extensions/docs/spaces/shops.md. */
 @Tag("slow")
 @Timeout(900)
 final class ShopsTest {
@@ -337,7 +337,7 @@ final class ShopsTest {
     void commandsOfThePage_printALetter(@TempDir Path folder) throws Exception {
         String own = PostgresCluster.shared().newSchema();
         Main.main(new String[] {"create", own, "ann"});
-        String page = Files.readString(Path.of("../docs/extensions/spaces/shops.md"));
+        String page = Files.readString(Path.of("../docs/spaces/shops.md"));
         int sql = page.indexOf("insert into inbox");
         PostgresCluster.execute(own, page.substring(sql, page.indexOf("```", sql)));
         ChildProcess process =

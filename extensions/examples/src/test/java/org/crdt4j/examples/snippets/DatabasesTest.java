@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
 
-/** The code of docs/extensions/spaces/databases.md. */
+/** The code of extensions/docs/spaces/databases.md. */
 final class DatabasesTest {
 
     @Test

@@ -8,7 +8,7 @@ import org.crdt4j.testkit.spaces.TestClient;
 import org.crdt4j.testkit.spaces.TestServer;
 import org.junit.jupiter.api.Test;
 
-/** The test that docs/extensions/devices/recipes.md shows. */
+/** The test that extensions/docs/devices/recipes.md shows. */
 class DeviceTestsTest {
 
     @Test

@@ -25,7 +25,7 @@ import org.crdt4j.yjs.ReplicatedYDocument;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The code of docs/extensions/devices/first-start.md. */
+/** The code of extensions/docs/devices/first-start.md. */
 class FirstDayTest {
 
     private final Map<String, Set<String>> assigned = new ConcurrentHashMap<>(Map.of("ann", Set.of("job/1")));

@@ -17,7 +17,7 @@ import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The code of docs/extensions/spaces/history.md, on SQLite. */
+/** The code of extensions/docs/spaces/history.md, on SQLite. */
 final class HistoryTest {
 
     @Test

@@ -20,9 +20,9 @@ final class PageScriptsTest {
                 + Files.readString(Path.of("src/test/js/tiptap.js"))
                 + Files.readString(Path.of("src/test/js/tiptap-websocket.js"));
         List<String> blocks = Pattern.compile("```js\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/extensions/yjs/README.md"))
-                        + Files.readString(Path.of("../docs/extensions/yjs/deleting.md"))
-                        + Files.readString(Path.of("../docs/extensions/yjs/limits.md")))
+                .matcher(Files.readString(Path.of("../docs/yjs/README.md"))
+                        + Files.readString(Path.of("../docs/yjs/deleting.md"))
+                        + Files.readString(Path.of("../docs/yjs/limits.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/extensions/devices/tutorial.md in their order, and compares the output with that on the page. */
+/** Runs the commands of extensions/docs/devices/tutorial.md in their order, and compares the output with that on the page. */
 @Tag("slow")
 @Timeout(600)
 final class PlanTutorialTest {
@@ -36,7 +36,7 @@ final class PlanTutorialTest {
 
     @Test
     void commands_printWhatThePageShows(@TempDir Path data) throws Throwable {
-        String page = Files.readString(Path.of("..", "docs", "extensions", "devices", "tutorial.md"));
+        String page = Files.readString(Path.of("../docs/devices/tutorial.md"));
         var commands = COMMAND.matcher(page).results().toList();
         assertEquals(10, commands.size());
         System.setProperty("data", data.toString());

@@ -66,7 +66,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
 
-/** The code of docs/extensions/devices/recipes.md. */
+/** The code of extensions/docs/devices/recipes.md. */
 @Timeout(600)
 final class RecipesTest {
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The program of docs/extensions/spaces/databases.md. */
+/** The program of extensions/docs/spaces/databases.md. */
 @Tag("slow")
 @Timeout(600)
 final class SpacesOnPostgresTest {

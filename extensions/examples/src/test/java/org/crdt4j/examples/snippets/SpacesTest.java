@@ -21,7 +21,7 @@ import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The code of docs/extensions/spaces/README.md. */
+/** The code of extensions/docs/spaces/README.md. */
 final class SpacesTest {
 
     private final Store store = new MemoryStore();

@@ -21,7 +21,7 @@ import org.crdt4j.testkit.spaces.TestServer;
 import org.crdt4j.tree.TreePlace;
 import org.junit.jupiter.api.Test;
 
-/** What docs/extensions/devices/upload-rules.md says about tables, with their use in spaces and on devices. */
+/** What extensions/docs/devices/upload-rules.md says about tables, with their use in spaces and on devices. */
 final class TablesOnDevicesTest {
 
     record Task(

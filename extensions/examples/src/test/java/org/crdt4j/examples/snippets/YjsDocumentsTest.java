@@ -16,7 +16,7 @@ import org.crdt4j.yjs.YMap;
 import org.crdt4j.yjs.YText;
 import org.junit.jupiter.api.Test;
 
-/** The code of docs/extensions/yjs/hooks.md on editors and versions. */
+/** The code of extensions/docs/yjs/hooks.md on editors and versions. */
 final class YjsDocumentsTest {
 
     @Test

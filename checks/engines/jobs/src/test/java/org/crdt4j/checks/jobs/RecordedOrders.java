@@ -17,7 +17,7 @@ import java.util.zip.GZIPInputStream;
 /** The order lines of the warehouse example, and the results of a central computation on them. */
 final class RecordedOrders {
 
-    private static final Path FOLDER = Path.of("../../examples/src/main/resources/org/crdt4j/examples/warehouse");
+    private static final Path FOLDER = Path.of("../../../examples/src/main/resources/org/crdt4j/examples/warehouse");
 
     private RecordedOrders() {}
 

@@ -20,7 +20,7 @@ public class SerializationTest {
     private static final String MAIN = "com.example.cart.Cart";
     private static final String ENTRY = "-keep class " + MAIN + " { public static void main(java.lang.String[]); }\n";
     private static final String NO_OPTIMIZER = "-dontoptimize\n";
-    private static final Path RULES_OF_THE_JAR = Path.of("../../crdt-core/src/main/resources/META-INF/proguard");
+    private static final Path RULES_OF_THE_JAR = Path.of("../../../crdt-core/src/main/resources/META-INF/proguard");
 
     private static Path directory;
     private static Tools tools;
@@ -32,7 +32,7 @@ public class SerializationTest {
     @BeforeClass
     public static void readRulesAndPackTheApp() throws Exception {
         List<String> blocks = Pattern.compile("(?ms)^```proguard\n(.*?)^```")
-                .matcher(Files.readString(Path.of("../../docs/extensions/android.md")))
+                .matcher(Files.readString(Path.of("../../docs/android.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

@@ -45,7 +45,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Two instances of the shop on one PostgreSQL. It runs on Spring Boot 4, and in checks/spring-boot-3 on 3.5. */
+/** Two instances of the shop on one PostgreSQL. It runs on Spring Boot 4, and in extensions/checks/spring-boot-3 on 3.5. */
 @Tag("long")
 @EnabledIf(value = "org.crdt4j.jdbc.testing.PostgresCluster#isInstalled", disabledReason = PostgresCluster.MISSING)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -26,7 +26,7 @@
  *
  * <p>An {@code ObjectReplay} takes one object through the step. It has the object as the user saw it and as it is issued now, and leaves the
  * edit itself to the type ({@link org.crdt4j.causality.Reissuable}). {@code QueueLog} reads and writes the messages of the log.
- * <p>The reasons for the design are in docs/extensions/internals/design/devices.md.
+ * <p>The reasons for the design are in extensions/docs/internals/design/devices.md.
  */
 @NullMarked
 package org.crdt4j.spaces.replica.queue;

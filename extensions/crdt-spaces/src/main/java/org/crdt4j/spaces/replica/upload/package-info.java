@@ -20,7 +20,7 @@
  *   <li>A part ends only between events. If those are no longer known, all goes in one part if it fits, at the price of its progress.
  *   <li>An event number belongs to one object. The change index relies on that to find what a peer lacks.
  * </ul>
- * <p>The reasons for the design are in docs/extensions/internals/design/devices.md.
+ * <p>The reasons for the design are in extensions/docs/internals/design/devices.md.
  */
 @NullMarked
 package org.crdt4j.spaces.replica.upload;
