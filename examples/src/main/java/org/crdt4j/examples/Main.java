@@ -44,7 +44,7 @@ public final class Main {
             ofExtensions("export", "editors --to URL|DIR [...]", "write the documents for another Yjs server"),
             new Command("repair", "DIR", "recover the intact part of a damaged storage", RepairCommand::run),
             new Command("maelstrom", "WORKLOAD", "a node for the test workbench Maelstrom", MaelstromCommand::run),
-            new Command("bench", "[--quick] [...]", "run the benchmarks; see crdt bench --help", Main::bench));
+            new Command("bench", "[--readme] [...]", "run the benchmarks; see crdt bench --help", Main::bench));
 
     private Main() {}
 

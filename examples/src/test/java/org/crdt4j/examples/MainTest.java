@@ -128,8 +128,8 @@ final class MainTest {
     @Test
     void bench_isListed_butStartedByTheScript() {
         assertEquals(0, run("--help"));
-        assertTrue(lines(out).stream().anyMatch(line -> line.contains("bench [--quick]")));
-        assertEquals(2, run("bench", "--quick"));
+        assertTrue(lines(out).stream().anyMatch(line -> line.contains("bench [--readme]")));
+        assertEquals(2, run("bench", "--readme"));
         assertEquals(List.of("crdt: bench runs from the crdt script in a copy of the repository only"), lines(err));
     }
 
