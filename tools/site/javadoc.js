@@ -16,10 +16,15 @@ function publicPackages(sources) {
   return filesBelow(sources, 'package-info.java').map(file => path.dirname(file).replaceAll('/', '.'));
 }
 
-const pom = read(`${repository}/pom.xml`);
-const title = `crdt4j ${pom.match(/<version>(.*?)</)[1]}`;
-const modules = [...pom.split('</modules>')[0].matchAll(/<module>(.*?)</g)].map(([, module]) => module)
-  .filter(module => fs.existsSync(`${repository}/${module}/src/main/java`));
+/** Returns the published modules with Java sources below the POM of a folder. The modules of profiles are not published. */
+function modulesOf(folder) {
+  if (fs.existsSync(`${repository}/${folder}/src/main/java`)) return [folder];
+  const pom = read(`${repository}/${folder}/pom.xml`).split('<profiles>')[0];
+  return [...pom.matchAll(/<module>(.*?)</g)].flatMap(([, module]) => modulesOf(path.join(folder, module)));
+}
+
+const title = `crdt4j ${read(`${repository}/pom.xml`).match(/<version>(.*?)</)[1]}`;
+const modules = modulesOf('.');
 
 // Maven compiles nothing here. It copies the dependencies, and the sources with each @InternalApi hidden.
 run('mvn', '-B', '-q', '-pl', modules.join(), '-Dquickly', '-Dbuild.folder=target/for-site', '-Dmaven.main.skip',

@@ -1,25 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps the addresses of pages that have become a part of another page, and of sections that were renamed or moved.
+import fs from 'node:fs';
 import { posix as path } from 'node:path';
-import { write } from './files.js';
+import { filesBelow, write } from './files.js';
 
 // The headings of a moved page keep their anchors. An address without an anchor leads to the one named here.
 export const MOVED = {
-  'docs/extensions/devices/testing.html': 'docs/extensions/devices/recipes.html#testing',
-  'docs/extensions/devices/troubleshooting.html': 'docs/extensions/devices/limits.html#a-device-does-not-synchronise',
-  'docs/extensions/differences.html': 'docs/extensions/#extensions',
-  'docs/extensions/spaces/expiry.html': 'docs/extensions/spaces/#expiry-and-tombstones',
-  'docs/extensions/spaces/troubleshooting.html': 'docs/extensions/spaces/limits.html#what-to-watch',
-  'docs/extensions/yjs/documents.html': 'docs/extensions/yjs/hooks.html#edit-from-java',
-  'docs/extensions/yjs/troubleshooting.html': 'docs/extensions/yjs/limits.html#an-editor-does-not-connect-or-save',
-  'docs/internals/design/deadlines.html': 'docs/extensions/internals/design/spaces.html#deadlines',
+  'docs/extensions/devices/testing.html': 'extensions/docs/devices/recipes.html#testing',
+  'docs/extensions/devices/troubleshooting.html': 'extensions/docs/devices/limits.html#a-device-does-not-synchronise',
+  'docs/extensions/differences.html': 'extensions/#extensions',
+  'docs/extensions/spaces/expiry.html': 'extensions/docs/spaces/#expiry-and-tombstones',
+  'docs/extensions/spaces/troubleshooting.html': 'extensions/docs/spaces/limits.html#what-to-watch',
+  'docs/extensions/yjs/documents.html': 'extensions/docs/yjs/hooks.html#edit-from-java',
+  'docs/extensions/yjs/troubleshooting.html': 'extensions/docs/yjs/limits.html#an-editor-does-not-connect-or-save',
+  'docs/internals/design/deadlines.html': 'extensions/docs/internals/design/spaces.html#deadlines',
   'docs/internals/design/identity.html': 'docs/internals/design/replica.html#replica-ids',
-  'docs/internals/design/integrations.html': 'docs/extensions/internals/design/integrations.html#design-of-the-integrations',
+  'docs/internals/design/integrations.html': 'extensions/docs/internals/design/integrations.html#design-of-the-integrations',
   'docs/internals/design/storage.html': 'docs/internals/design/replica.html#storage',
   'docs/internals/design/trees.html': 'docs/internals/design/types.html#trees',
-  'docs/internals/design/unsent-queue.html': 'docs/extensions/internals/design/devices.html#the-unsent-queue',
-  'docs/internals/design/upload-rules.html': 'docs/extensions/internals/design/devices.html#rules-for-uploads',
+  'docs/internals/design/unsent-queue.html': 'extensions/docs/internals/design/devices.html#the-unsent-queue',
+  'docs/internals/design/upload-rules.html': 'extensions/docs/internals/design/devices.html#rules-for-uploads',
   'docs/internals/mechanisms.html': 'docs/internals/design/replica.html#design-of-the-replica',
+  'examples/inspections/index.html': 'extensions/examples/inspections/#inspections',
   'benchmarks/figures.html': 'docs/reference/performance.html#performance',
   'docs/guide/record-details.html': 'docs/guide/records.html#constructors-and-accessors',
   'docs/operate/regular-calls.html': 'docs/operate/production.html#calls-to-make-regularly',
@@ -47,15 +49,15 @@ export const MOVED_SECTIONS = {
   'docs/guide/replica-ids.html': {
     'operation-based-objects': 'docs/guide/operations.html#without-a-replica',
   },
-  'docs/extensions/devices/limits.html': {
-    'downloads': 'docs/extensions/devices/limits.html#limits',
+  'extensions/docs/devices/limits.html': {
+    'downloads': 'extensions/docs/devices/limits.html#limits',
   },
-  'docs/extensions/upgrade.html': {
-    'from-140': 'docs/extensions/upgrade.html#from-earlier-releases',
-    'from-130': 'docs/extensions/upgrade.html#from-earlier-releases',
-    'from-120': 'docs/extensions/upgrade.html#from-earlier-releases',
-    'from-110': 'docs/extensions/upgrade.html#from-earlier-releases',
-    'from-100': 'docs/extensions/upgrade.html#from-earlier-releases',
+  'extensions/docs/upgrade.html': {
+    'from-140': 'extensions/docs/upgrade.html#from-earlier-releases',
+    'from-130': 'extensions/docs/upgrade.html#from-earlier-releases',
+    'from-120': 'extensions/docs/upgrade.html#from-earlier-releases',
+    'from-110': 'extensions/docs/upgrade.html#from-earlier-releases',
+    'from-100': 'extensions/docs/upgrade.html#from-earlier-releases',
   },
   'docs/eventual-consistency.html': {
     'ride-positions': 'docs/eventual-consistency.html#four-systems',
@@ -101,14 +103,21 @@ export function movedSectionsHead(page, base) {
   return [['script', {}, `for (const [old, now] of ${JSON.stringify(moves)}) if (location.hash === old) location.replace(now);`]];
 }
 
+/** Returns the old and the new address of each moved page of a built site. Up to 2.0.0, the extensions were in docs/extensions. */
+function movedPages(site) {
+  if (!fs.existsSync(`${site}/extensions`)) return Object.entries(MOVED).filter(([, now]) => !now.startsWith('extensions/'));
+  const folder = filesBelow(`${site}/extensions/docs`, '.html').map(page => [`docs/extensions/${page}`, `extensions/docs/${page}`]);
+  return [...Object.entries(MOVED), ['docs/extensions/index.html', 'extensions/index.html'], ...folder];
+}
+
 /** Writes a page at each old address of the built site, which sends the browser on. */
 export function writeMovedPages(site) {
-  for (const [old, now] of Object.entries(MOVED)) {
+  for (const [old, now] of movedPages(site)) {
     const link = `./${path.relative(path.dirname(old), now)}`;
-    const [page, anchor] = link.split('#');
+    const [page, anchor = ''] = link.split(/(?=#)/);
     write(`${site}/${old}`, `<!DOCTYPE html>
 <html lang="en"><meta charset="utf-8"><title>This page has moved</title><meta name="robots" content="noindex">
-<script>location.replace('${page}' + (location.hash || '#${anchor}'))</script>
+<script>location.replace('${page}' + (location.hash || '${anchor}'))</script>
 <p><a href="${link}">This page has moved.</a></p></html>
 `);
   }

@@ -4,15 +4,15 @@ import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
 import { after, test } from 'node:test';
 import { chromium } from 'playwright-core';
-import { filesBelow, repository, target } from '../files.js';
+import { repository, target } from '../files.js';
 import { MOVED, MOVED_SECTIONS } from '../moved.js';
-import { OLDER_RELEASES } from '../pages.js';
+import { manualPages, OLDER_RELEASES } from '../pages.js';
 import { serve } from '../serve.js';
 
 const SCREENS = { desktop: { width: 1366, height: 900 }, phone: { width: 390, height: 844 } };
 const PAGES = { readme: '', manual: 'docs/', tutorial: 'docs/tutorial.html', types: 'docs/types/', engines: 'docs/guide/engines.html',
   operations: 'docs/guide/operations.html#with-your-own-kryo', changelog: 'CHANGELOG.html#breaks', presence: 'docs/recipes/presence.html',
-  performance: 'docs/reference/performance.html' };
+  performance: 'docs/reference/performance.html', extensions: 'extensions/', spaces: 'extensions/docs/spaces/' };
 // What newcomers search for, and the page that has to be among the first four results.
 const SEARCHES = {
   'getting started': 'docs/tutorial',
@@ -137,9 +137,17 @@ visit('desktop', 'the old address of a moved page leads to its content', async p
     await page.waitForURL(url + now);
     await page.waitForSelector(`#${now.split('#')[1]}`);
   }
-  await page.goto(`${url}docs/reference/configuration.html#codec`);
-  await page.waitForURL(`${url}docs/reference/limits.html#codec`);
-  await page.waitForSelector('h2#codec');
+  for (const [old, now] of [
+    ['docs/reference/configuration.html#codec', 'docs/reference/limits.html#codec'],
+    ['docs/extensions/', 'extensions/index.html'],
+    ['docs/extensions/kafka.html', 'extensions/docs/kafka.html'],
+    ['docs/extensions/spaces/databases.html#backup-and-restore', 'extensions/docs/spaces/databases.html#backup-and-restore'],
+    ['docs/extensions/upgrade.html#from-130', 'extensions/docs/upgrade.html#from-earlier-releases'],
+  ]) {
+    await page.goto(url + old, { waitUntil: 'commit' });
+    await page.waitForURL(url + now);
+    await page.waitForSelector(now.match(/#.*/)?.[0] ?? '.vp-doc h1');
+  }
 });
 
 visit('desktop', 'the old anchor of a renamed or moved section leads to its content', async page => {
@@ -173,8 +181,8 @@ visit('phone', 'the menu has four sections with every page of today\'s manual', 
   await screenshot('menu');
   assert.deepEqual(await page.locator('.VPSidebar h2').allTextContents(), ['Library', 'Late events', 'Extensions', 'Internals']);
   const links = await page.locator('.VPSidebar a').evaluateAll(all => all.map(link => link.href));
-  const pages = filesBelow(`${repository}/docs`, '.md').map(file => file.replace('README.md', '').replace(/\.md$/, '.html'));
-  assert.deepEqual(pages.filter(file => !links.includes(`${url}docs/${file}`)), []);
+  const pages = manualPages(repository).map(file => file.replace('README.md', '').replace(/\.md$/, '.html'));
+  assert.deepEqual(pages.filter(file => !links.includes(url + file)), []);
 });
 
 visit('desktop', 'the Javadoc has a search, and leads back to the manual', async (page, screenshot) => {
@@ -182,6 +190,10 @@ visit('desktop', 'the Javadoc has a search, and leads back to the manual', async
   await page.getByRole('link', { name: 'Javadoc', exact: true }).last().click();
   await page.waitForURL(`${url}api/index.html`);
   await screenshot('javadoc');
+  // The sources of the test kit are in two folders.
+  for (const name of ['org.crdt4j.jdbc', 'org.crdt4j.testkit', 'org.crdt4j.testkit.store']) {
+    assert.equal(await page.locator('#all-packages-table').getByRole('link', { name, exact: true }).count(), 1, name);
+  }
   await page.click('#search-input');
   await page.keyboard.type('AddWinsSet');
   await page.locator('.ui-autocomplete li', { hasText: /\bAddWinsSet/ }).first().click();

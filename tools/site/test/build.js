@@ -8,6 +8,7 @@ import { createMarkdownRenderer } from 'vitepress';
 import { javadocPages, linkClasses } from '../classes.js';
 import { read, write } from '../files.js';
 import { linkFaults } from '../links.js';
+import { writeMovedPages } from '../moved.js';
 import { copyPages } from '../pages.js';
 import { sidebar } from '../sidebar.js';
 
@@ -73,16 +74,43 @@ test('dead links and loads from outside are found in the built site', context =>
   ]);
 });
 
+test('the pages of the extensions are copied even if no page links to them', context => {
+  const folder = folderWith(context, { 'README.md': '', 'docs/README.md': '', 'extensions/docs/spaces/README.md': '# Spaces' });
+  copyPages(folder, `${folder}/out`);
+  assert.equal(read(`${folder}/out/extensions/docs/spaces/index.md`), '# Spaces');
+});
+
+test('without the extensions, a link to them leads to their section of the manual', context => {
+  const folder = folderWith(context, { 'README.md': '[a](extensions/docs/kafka.md#shards)', 'docs/README.md': '' });
+  copyPages(folder, `${folder}/out`);
+  assert.equal(read(`${folder}/out/index.md`), '[a](./docs/index.md#extensions)');
+  writeMovedPages(`${folder}/out`);
+  assert.ok(fs.existsSync(`${folder}/out/docs/operate/upgrade.html`));
+  assert.ok(!fs.existsSync(`${folder}/out/docs/extensions`));
+});
+
+const titled = (...pages) => Object.fromEntries(pages.map(page => [`${page}.md`, `# ${page.split('/').at(-1)}`]));
+const outline = entries => entries.map(({ text, items }) => (items ? `${text} (${outline(items)})` : text)).join(', ');
+const LIBRARY = {
+  'docs/index.md': `# Manual
+| begin | [c](guide/c.md), [b](types/b.md) |
+| handle events | [l](guide/late-events.md), [r](guide/rides.md) |
+| change it | [c](../CONTRIBUTING.md) |
+`,
+  ...titled('docs/guide/a', 'docs/types/b', 'docs/guide/c', 'docs/guide/late-events', 'docs/guide/rides', 'docs/internals/d', 'CONTRIBUTING'),
+};
+
 test('the navigation follows the table of contents, and has the pages that it lacks', context => {
+  assert.equal(outline(sidebar(folderWith(context, LIBRARY))),
+    'Library (Manual, Begin (c, b), a), Late events (late-events, rides), Internals (CONTRIBUTING, d)');
+});
+
+test('the navigation groups the extensions by folder, and puts their internals after those of the library', context => {
   const folder = folderWith(context, {
-    'docs/index.md': '# Manual\n| [c](guide/c.md), [b](guide/b.md) |\n| [l](guide/late-events.md), [r](guide/rides.md) |\n',
-    'extensions/docs/index.md': '# Extensions\n| none |\n',
-    'docs/releases/1.0.0.md': '# 1.0.0',
-    ...Object.fromEntries(['a', 'b', 'c', 'late-events', 'rides'].map(name => [`docs/guide/${name}.md`, `# ${name}`])),
+    ...LIBRARY,
+    'extensions/index.md': '# Overview\n| edit | [z](docs/yjs/z.md), [y](docs/yjs/y.md) |\n| share | [k](docs/kafka.md) |\n',
+    ...titled('extensions/docs/kafka', 'extensions/docs/yjs/y', 'extensions/docs/yjs/z', 'extensions/docs/internals/formats'),
   });
-  const [library, lateEvents] = sidebar(folder);
-  const titles = group => group.items.map(item => item.text);
-  assert.deepEqual(titles(library.items.find(item => item.text === 'Guides')), ['c', 'b', 'a']);
-  assert.deepEqual(titles(lateEvents), ['late-events', 'rides']);
-  assert.deepEqual(titles(library.items.at(-1)), ['1.0.0']);
+  assert.equal(outline(sidebar(folder).slice(2)),
+    'Extensions (Overview, Yjs editors (z, y), kafka), Internals (CONTRIBUTING, d, Extensions (formats))');
 });
