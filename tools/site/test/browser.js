@@ -16,6 +16,12 @@ const PAGES = { readme: '', manual: 'docs/', tutorial: 'docs/tutorial.html', typ
 // What newcomers search for, and the page that has to be among the first four results.
 const SEARCHES = {
   'getting started': 'docs/tutorial',
+  table: 'docs/guide/tables',
+  money: 'docs/types/counters',
+  redis: 'docs/guide/from-redis',
+  clock: 'docs/operate/clocks',
+  postgres: 'extensions/docs/spaces/databases',
+  offline: 'extensions/docs/devices/',
   TTL: 'docs/guide/expiry',
   persistence: 'docs/operate/storage',
   presence: 'docs/recipes/presence',
