@@ -5,40 +5,43 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** {@linkplain Reissuable Issues} the delta of a map again, key by key. A key in which nothing is left to do is not listed. Used once. */
+/**
+ * {@linkplain Reissuable Issues} the unsent edit of an offline device in a map again, key by key. A key in which nothing is left to do is not
+ * listed. Used once.
+ */
 final class MapReissue<K, S extends DotStore<S>> {
 
-    private final Versions<DotMap<K, S>> at;
-    private final Reissuing edit;
+    private final EditStates<DotMap<K, S>> states;
+    private final DeviceEdit edit;
     private final boolean isPartial;
     private final List<K> keys = new ArrayList<>();
     private final List<S> stores = new ArrayList<>();
 
-    private MapReissue(Versions<DotMap<K, S>> at, Reissuing edit, boolean isPartial) {
-        this.at = at;
+    private MapReissue(EditStates<DotMap<K, S>> states, DeviceEdit edit, boolean isPartial) {
+        this.states = states;
         this.edit = edit;
         this.isPartial = isPartial;
     }
 
-    static <K, S extends DotStore<S>> DotMap<K, S> of(DotMap<K, S> delta, Versions<DotMap<K, S>> at, Reissuing edit) {
-        MapReissue<K, S> result = new MapReissue<>(at, edit, delta.isPartial());
+    static <K, S extends DotStore<S>> DotMap<K, S> of(DotMap<K, S> delta, EditStates<DotMap<K, S>> states, DeviceEdit edit) {
+        MapReissue<K, S> result = new MapReissue<>(states, edit, delta.isPartial());
         DotMap<K, S> own = result.adapted(delta);
         for (int row = 0; row < own.size(); row++) {
             result.add(own.key(row), own.store(row));
         }
         if (!delta.isPartial()) {
-            at.before().forEach((key, store) -> {
+            states.before().forEach((key, store) -> {
                 if (own.find(key) < 0) {
                     result.add(key, store.bottom());
                 }
             });
-            if (at.before().size() > 0
-                    && Reissuable.isField(at.before().store(0))
-                    && edit.hasRemovedFrom(at.before())) {
-                edit.clears(() -> CausalContext.of(at.present()).minus(CausalContext.of(at.before())));
+            if (states.before().size() > 0
+                    && Reissuable.isField(states.before().store(0))
+                    && edit.hasRemovedFrom(states.before())) {
+                edit.clears(() -> CausalContext.of(states.present()).minus(CausalContext.of(states.before())));
             }
-            if (edit.hasDefaults(at.before()) && !edit.hasDefaults(at.after()) && !edit.hasNew(delta)) {
-                edit.removeDefaults(at.present());
+            if (edit.hasDefaults(states.before()) && !edit.hasDefaults(states.after()) && !edit.hasNew(delta)) {
+                edit.removeDefaults(states.present());
             }
         }
         return result.keys.isEmpty() && delta.isPartial()
@@ -53,7 +56,7 @@ final class MapReissue<K, S extends DotStore<S>> {
             if (!delta.isEmpty(row)) {
                 return delta.store(row) instanceof DotFun<?> writes
                                 && writes.value(0) instanceof Reissuable.MapValue value
-                        ? value.adapted(delta, at, edit)
+                        ? value.adapted(delta, states, edit)
                         : delta;
             }
         }
@@ -63,10 +66,10 @@ final class MapReissue<K, S extends DotStore<S>> {
     private void add(K key, S own) {
         K name = edit.names().keyOf(key);
         S none = own.bottom();
-        Versions<S> place = new Versions<>(
-                Objects.requireNonNullElse(at.present().get(name), none),
-                Objects.requireNonNullElse(at.before().get(key), none),
-                Objects.requireNonNullElse(at.after().get(key), none));
+        EditStates<S> place = new EditStates<>(
+                Objects.requireNonNullElse(states.present().get(name), none),
+                Objects.requireNonNullElse(states.before().get(key), none),
+                Objects.requireNonNullElse(states.after().get(key), none));
         if (place.after().isEmpty() && !place.before().isEmpty()) {
             edit.takes(() -> CausalContext.of(place.present()));
         }

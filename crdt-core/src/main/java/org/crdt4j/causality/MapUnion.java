@@ -21,15 +21,15 @@ final class MapUnion<K, S extends DotStore<S>> {
         }
     }
 
-    private final Reissue events;
+    private final RepairDots events;
     private final List<K> keys = new ArrayList<>();
     private final List<S> stores = new ArrayList<>();
 
-    private MapUnion(Reissue events) {
+    private MapUnion(RepairDots events) {
         this.events = events;
     }
 
-    static <K, S extends DotStore<S>> DotMap<K, S> of(DotMap<K, S> mine, DotMap<K, S> theirs, Reissue events) {
+    static <K, S extends DotStore<S>> DotMap<K, S> of(DotMap<K, S> mine, DotMap<K, S> theirs, RepairDots events) {
         return new MapUnion<K, S>(events).unite(mine, theirs);
     }
 

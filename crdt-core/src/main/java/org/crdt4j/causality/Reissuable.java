@@ -24,7 +24,7 @@ public interface Reissuable<S> {
      * @param at the place of this content in each state
      * @param edit gives the new dots their names, and collects the context of the delta
      */
-    S reissued(Versions<S> at, Reissuing edit);
+    S reissued(EditStates<S> at, DeviceEdit edit);
 
     /**
      * Returns this content with the same value, in which the later events of a replica have another identity.
@@ -73,7 +73,7 @@ public interface Reissuable<S> {
 
         /** Returns a delta of such a map with the values that it needs on the present state. The dots stay as they are. */
         DotMap<String, DotFun<V>> adapted(
-                DotMap<String, DotFun<V>> delta, Versions<DotMap<String, DotFun<V>>> at, Reissuing edit);
+                DotMap<String, DotFun<V>> delta, EditStates<DotMap<String, DotFun<V>>> at, DeviceEdit edit);
     }
 
     /** An operation that refers to earlier ones in another way than by single dots, which are found without its help. */

@@ -8,9 +8,9 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.Versions;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.counter.CountStore.Entry;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ final class CountReissue {
 
     private CountReissue() {}
 
-    static CountStore of(CountStore own, Versions<CountStore> at, Reissuing edit) {
+    static CountStore of(CountStore own, EditStates<CountStore> at, DeviceEdit edit) {
         noteTotals(at, edit);
         boolean resets = at.before().entries().stream().anyMatch(entry -> isReset(entry, own, edit));
         /* A reset that is held back must not cancel the later increments that go ahead of it. */
@@ -55,8 +55,8 @@ final class CountReissue {
         return result;
     }
 
-    private static void noteTotals(Versions<CountStore> at, Reissuing edit) {
-        if (edit.purpose() == Reissuing.Purpose.SEND) {
+    private static void noteTotals(EditStates<CountStore> at, DeviceEdit edit) {
+        if (edit.purpose() == DeviceEdit.Purpose.SEND) {
             for (Entry entry : at.before().entries()) {
                 edit.notes()
                         .putIfAbsent(
@@ -68,7 +68,7 @@ final class CountReissue {
 
     /* A reset that has gone ahead of one that is held back may still be refused, so the other one keeps its marks. */
     private static CountStore withOvertakenMarks(
-            CountStore marks, CountStore own, Versions<CountStore> at, Reissuing edit) {
+            CountStore marks, CountStore own, EditStates<CountStore> at, DeviceEdit edit) {
         CountStore all = marks;
         for (Entry mark : own.entries()) {
             Entry before = at.before().entryOf(mark.origin());
@@ -87,7 +87,7 @@ final class CountReissue {
         return dots.snapshot();
     }
 
-    private static boolean isReset(Entry before, CountStore own, Reissuing edit) {
+    private static boolean isReset(Entry before, CountStore own, DeviceEdit edit) {
         Entry mark = own.entryOf(before.origin());
         if (before.isZero() || mark == null) {
             return !before.isZero() && before.isSeenBy(edit.changed());
@@ -96,7 +96,7 @@ final class CountReissue {
     }
 
     /* A reset cancels what its user no longer saw after it. What still counted then has come from other replicas in the meantime. */
-    private static CountStore marksOfReset(CountStore own, Versions<CountStore> at, Reissuing edit) {
+    private static CountStore marksOfReset(CountStore own, EditStates<CountStore> at, DeviceEdit edit) {
         List<Entry> marks = new ArrayList<>();
         for (Entry entry : at.present().entries()) {
             Entry later = at.after().entryOf(entry.origin());
@@ -121,9 +121,9 @@ final class CountReissue {
     }
 
     /* Returns the mark that cancels as much of a present count as the last reset has cancelled of the user's count. */
-    private static Optional<Entry> upToReset(Entry made, Entry present, Reissuing edit) {
+    private static Optional<Entry> upToReset(Entry made, Entry present, DeviceEdit edit) {
         Entry asMade = new Entry(made.origin(), made.birth(), made.resetEvent(), made.resetTotal(), 0, 0);
-        Object noted = edit.purpose() == Reissuing.Purpose.SET_ASIDE
+        Object noted = edit.purpose() == DeviceEdit.Purpose.SET_ASIDE
                 ? null
                 : edit.notes().get(new Moment(made.origin(), made.resetEvent()));
         return (noted instanceof Optional<?> then ? then.map(Entry.class::cast) : Optional.of(asMade))

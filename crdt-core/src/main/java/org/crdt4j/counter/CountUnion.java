@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.RepairDots;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.CountStore.Entry;
 
@@ -20,7 +20,7 @@ final class CountUnion {
 
     private CountUnion() {}
 
-    static CountStore of(CountStore store, CountStore other, Reissue events) {
+    static CountStore of(CountStore store, CountStore other, RepairDots events) {
         NavigableMap<ReplicaId, Entry> mine = byOrigin(store);
         NavigableMap<ReplicaId, Entry> theirs = byOrigin(other);
         List<Entry> differing = new ArrayList<>();

@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.Versions;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -285,7 +285,7 @@ public final class Rights implements Delta<Rights>, RunningTotals<Rights>, Seria
 
     @Override
     @InternalApi
-    public Rights reissued(Versions<Rights> at, Reissuing edit) {
+    public Rights reissued(EditStates<Rights> at, DeviceEdit edit) {
         ReplicaId author = edit.author();
         Map<Grant, Long> grants = new HashMap<>();
         minus(at.before())

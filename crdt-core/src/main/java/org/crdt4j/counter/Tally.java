@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.Versions;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -172,7 +172,7 @@ public final class Tally implements Delta<Tally>, RunningTotals<Tally>, Serializ
 
     @Override
     @InternalApi
-    public Tally reissued(Versions<Tally> at, Reissuing edit) {
+    public Tally reissued(EditStates<Tally> at, DeviceEdit edit) {
         long amount = Exact.toLong(minus(at.before()).sum());
         return amount == 0
                 ? EMPTY

@@ -13,10 +13,10 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.Reissue;
-import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.RepairDots;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Revival;
-import org.crdt4j.causality.Versions;
+import org.crdt4j.causality.EditStates;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +111,7 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
 
     /** The element is present if it is present on either side. */
     @Override
-    public RemoveWins united(RemoveWins other, Reissue events) {
+    public RemoveWins united(RemoveWins other, RepairDots events) {
         if (equals(other) || !(isThere() || other.isThere())) {
             return NOTHING;
         }
@@ -121,7 +121,7 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
     }
 
     @Override
-    public RemoveWins reissued(Versions<RemoveWins> at, Reissuing edit) {
+    public RemoveWins reissued(EditStates<RemoveWins> at, DeviceEdit edit) {
         edit.supersede(this, at);
         if (isEmpty() && at.after().adds.isEmpty()) {
             edit.clears(() -> CausalContext.of(at.present().adds));
@@ -141,7 +141,7 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
     }
 
     @Override
-    public RemoveWins revived(RemoveWins earlier, Revival revival, Reissue events) {
+    public RemoveWins revived(RemoveWins earlier, Revival revival, RepairDots events) {
         return new RemoveWins(
                 adds.revived(earlier.adds, revival, events), removes.revived(earlier.removes, revival, events));
     }

@@ -13,11 +13,11 @@ import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.Reissue;
-import org.crdt4j.causality.Reissuing;
-import org.crdt4j.causality.Retiming;
+import org.crdt4j.causality.RepairDots;
+import org.crdt4j.causality.DeviceEdit;
+import org.crdt4j.causality.DeviceRetiming;
 import org.crdt4j.causality.Revival;
-import org.crdt4j.causality.Versions;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
@@ -104,7 +104,7 @@ public record KeyedStore<S extends DotStore<S>>(DotSet alive, S child)
     }
 
     @Override
-    public KeyedStore<S> united(KeyedStore<S> other, Reissue events) {
+    public KeyedStore<S> united(KeyedStore<S> other, RepairDots events) {
         return with(alive.united(other.alive, events), child.united(other.child, events));
     }
 
@@ -122,9 +122,9 @@ public record KeyedStore<S extends DotStore<S>>(DotSet alive, S child)
      * <p>An edit of a nested document has no dot for its key. It gets one if it is to be read alone, or if it brings initial content with it.
      */
     @Override
-    public KeyedStore<S> reissued(Versions<KeyedStore<S>> at, Reissuing edit) {
+    public KeyedStore<S> reissued(EditStates<KeyedStore<S>> at, DeviceEdit edit) {
         S content = edit.of(child, at.map(KeyedStore::child));
-        if (edit.purpose() == Reissuing.Purpose.SET_ASIDE && !alive.isEmpty() && !KeyRole.WRITTEN.isIn(this)) {
+        if (edit.purpose() == DeviceEdit.Purpose.SET_ASIDE && !alive.isEmpty() && !KeyRole.WRITTEN.isIn(this)) {
             boolean isChanged = KeyRole.ADDED_LATER.isIn(this) || edit.hasNew(child);
             return new KeyedStore<>(
                     isChanged && at.present().alive.isEmpty() ? DotSet.of(edit.addUnnamed()) : DotSet.empty(), content);
@@ -133,15 +133,15 @@ public record KeyedStore<S extends DotStore<S>>(DotSet alive, S child)
             at.before().child.forEachDot((origin, event) -> edit.needs(new Dot(origin, event)));
         }
         if (alive.isEmpty() && at.present().isEmpty() && edit.hasNew(child)) {
-            if (edit.purpose() == Reissuing.Purpose.SET_ASIDE) {
+            if (edit.purpose() == DeviceEdit.Purpose.SET_ASIDE) {
                 return new KeyedStore<>(DotSet.of(edit.addUnnamed()), content);
             } else if (edit.hasDefaults(at.before().alive)) {
                 DotSet initial = at.after().alive;
                 return new KeyedStore<>(
-                        edit.withDefaults(initial, new Versions<>(DotSet.empty(), DotSet.empty(), initial)), content);
+                        edit.withDefaults(initial, new EditStates<>(DotSet.empty(), DotSet.empty(), initial)), content);
             }
         }
-        if (edit.purpose() != Reissuing.Purpose.HOLD_BACK || alive.isEmpty()) {
+        if (edit.purpose() != DeviceEdit.Purpose.HOLD_BACK || alive.isEmpty()) {
             return new KeyedStore<>(alive.reissued(at.map(KeyedStore::alive), edit), content);
         }
         boolean isCreated =
@@ -168,12 +168,12 @@ public record KeyedStore<S extends DotStore<S>>(DotSet alive, S child)
     }
 
     @Override
-    public KeyedStore<S> revived(KeyedStore<S> earlier, Revival revival, Reissue events) {
+    public KeyedStore<S> revived(KeyedStore<S> earlier, Revival revival, RepairDots events) {
         return with(alive.revived(earlier.alive, revival, events), child.revived(earlier.child, revival, events));
     }
 
     @Override
-    public KeyedStore<S> retimed(Retiming writes) {
+    public KeyedStore<S> retimed(DeviceRetiming writes) {
         return with(DotSet.empty(), child.retimed(writes));
     }
 

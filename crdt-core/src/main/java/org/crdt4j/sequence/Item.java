@@ -6,10 +6,10 @@ import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.Timed;
-import org.crdt4j.causality.Versions;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
@@ -58,7 +58,7 @@ public record Item<E>(Stamped<E> value, Stamped<Position> place) implements Time
     @Override
     @InternalApi
     public DotMap<String, DotFun<Item<E>>> adapted(
-            DotMap<String, DotFun<Item<E>>> delta, Versions<DotMap<String, DotFun<Item<E>>>> at, Reissuing edit) {
+            DotMap<String, DotFun<Item<E>>> delta, EditStates<DotMap<String, DotFun<Item<E>>>> at, DeviceEdit edit) {
         return new ItemReissue<>(at, edit).of(delta);
     }
 

@@ -16,9 +16,9 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
-import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Stamped;
-import org.crdt4j.causality.Versions;
+import org.crdt4j.causality.EditStates;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,20 +44,20 @@ final class ItemReissue<E> {
         }
     }
 
-    private final Versions<DotMap<String, DotFun<Item<E>>>> at;
-    private final Reissuing edit;
+    private final EditStates<DotMap<String, DotFun<Item<E>>>> at;
+    private final DeviceEdit edit;
 
     /* On other initial content: the present items with the writes so far, and those writes by their present keys. */
     private @Nullable Items<E> items;
     private final Map<String, DotFun<Item<E>>> written = new HashMap<>();
 
-    ItemReissue(Versions<DotMap<String, DotFun<Item<E>>>> at, Reissuing edit) {
+    ItemReissue(EditStates<DotMap<String, DotFun<Item<E>>>> at, DeviceEdit edit) {
         this.at = at;
         this.edit = edit;
     }
 
     DotMap<String, DotFun<Item<E>>> of(DotMap<String, DotFun<Item<E>>> delta) {
-        if (edit.purpose() == Reissuing.Purpose.MATCH) {
+        if (edit.purpose() == DeviceEdit.Purpose.MATCH) {
             match();
             return delta;
         }
@@ -89,7 +89,7 @@ final class ItemReissue<E> {
         if (setter != null && edit.isHeldBack(setter.dot)) {
             follow(setter, key, value.value(), dot);
         } else if (isMove) {
-            if (edit.purpose() == Reissuing.Purpose.SET_ASIDE && present == null) {
+            if (edit.purpose() == DeviceEdit.Purpose.SET_ASIDE && present == null) {
                 return DotFun.empty(); // the value is not the user's work
             } else if (present != null) {
                 value = present.value();
@@ -106,7 +106,7 @@ final class ItemReissue<E> {
 
     /* An undone removal sets the same value again, so only the first attempt of an edit finds its own setter in the notes. */
     private @Nullable Setter setterOf(ValueId id, Dot write, boolean isMove) {
-        if (edit.purpose() == Reissuing.Purpose.SET_ASIDE) {
+        if (edit.purpose() == DeviceEdit.Purpose.SET_ASIDE) {
             return null;
         }
         Optional<Setter> setter = edit.once(id, () -> {

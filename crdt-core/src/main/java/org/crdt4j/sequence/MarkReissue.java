@@ -8,7 +8,7 @@ import java.util.Map;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
-import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Stamped;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param text the characters of the same edit, which have been issued
  * @param hasOnlyMarks whether the edit changes no character, so that it has no meaning without its marks
  */
-record MarkReissue(SequenceReissue text, Reissuing edit, boolean hasOnlyMarks) {
+record MarkReissue(SequenceReissue text, DeviceEdit edit, boolean hasOnlyMarks) {
 
     /** Returns the marks of a delta with their new ends. Their dots stay as they are. */
     DotMap<String, DotFun<Stamped<Mark>>> of(DotMap<String, DotFun<Stamped<Mark>>> marks) {

@@ -25,12 +25,12 @@ import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.Reissue;
-import org.crdt4j.causality.Reissuing;
-import org.crdt4j.causality.Retiming;
+import org.crdt4j.causality.RepairDots;
+import org.crdt4j.causality.DeviceEdit;
+import org.crdt4j.causality.DeviceRetiming;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.Stamped;
-import org.crdt4j.causality.Versions;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.WireFormat;
 import org.jspecify.annotations.Nullable;
@@ -204,7 +204,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
 
     /** If the texts differ, their characters get new names, and all marks are rewritten for these. */
     @Override
-    public RichStore united(RichStore other, Reissue events) {
+    public RichStore united(RichStore other, RepairDots events) {
         Map<SequenceUnion.Element, Dot> names = new HashMap<>();
         SequenceStore unitedText = text.united(other.text, events, names::put);
         if (names.isEmpty()) {
@@ -241,7 +241,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
     }
 
     @Override
-    public RichStore reissued(Versions<RichStore> at, Reissuing edit) {
+    public RichStore reissued(EditStates<RichStore> at, DeviceEdit edit) {
         SequenceReissue characters = new SequenceReissue(text, at.map(RichStore::text), edit);
         SequenceStore newText = characters.delta();
         MarkReissue ends = new MarkReissue(characters, edit, text.isEmpty());
@@ -256,12 +256,12 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
     }
 
     @Override
-    public RichStore revived(RichStore earlier, Revival revival, Reissue events) {
+    public RichStore revived(RichStore earlier, Revival revival, RepairDots events) {
         return new RichTextRevival(this, earlier, revival, events).delta();
     }
 
     @Override
-    public RichStore retimed(Retiming writes) {
+    public RichStore retimed(DeviceRetiming writes) {
         return with(text.retimed(writes), marks.retimed(writes));
     }
 

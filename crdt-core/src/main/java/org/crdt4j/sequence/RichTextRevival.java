@@ -9,10 +9,10 @@ import java.util.stream.IntStream;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
-import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.RepairDots;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.Stamped;
-import org.crdt4j.causality.Survivors;
+import org.crdt4j.causality.RevivalSurvivors;
 import org.jspecify.annotations.Nullable;
 
 /** Brings back the characters and marks of an expired rich text, and attaches all marks to the copies; see {@link RichStore#revived}. */
@@ -21,14 +21,14 @@ final class RichTextRevival {
     private final RichStore present;
     private final RichStore earlier;
     private final Revival revival;
-    private final Reissue events;
+    private final RepairDots events;
     private final SequenceRevival characters;
 
     /* by the key of a mark */
-    private final Map<String, Survivors> survivors = new HashMap<>();
+    private final Map<String, RevivalSurvivors> survivors = new HashMap<>();
     private final Map<String, List<MarkWrite>> copies = new HashMap<>();
 
-    RichTextRevival(RichStore present, RichStore earlier, Revival revival, Reissue events) {
+    RichTextRevival(RichStore present, RichStore earlier, Revival revival, RepairDots events) {
         this.present = present;
         this.earlier = earlier;
         this.revival = revival;
@@ -67,15 +67,15 @@ final class RichTextRevival {
         return new RichStore(text, marks.isEmpty() ? DotMap.nothingTouched() : DotMap.of(marks, true));
     }
 
-    private Survivors survivorsOf(String key) {
+    private RevivalSurvivors survivorsOf(String key) {
         return survivors.computeIfAbsent(key, first -> {
             List<MarkWrite> writes = MarkWrite.under(key, present.marks().get(key));
-            return new Survivors(writes.stream().map(MarkWrite::dot).toList(), revival, events);
+            return new RevivalSurvivors(writes.stream().map(MarkWrite::dot).toList(), revival, events);
         });
     }
 
     private void copyIfNeeded(MarkWrite write) {
-        Survivors ofKey = survivorsOf(write.key());
+        RevivalSurvivors ofKey = survivorsOf(write.key());
         boolean isPresent = write.dot().equals(ofKey.of(write.dot()));
         Mark mark = isPresent ? followingCopies(write.mark()) : atSurvivors(write.mark());
         if (mark != null && (isPresent ? !mark.equals(write.mark()) : ofKey.isLost(write.dot()))) {

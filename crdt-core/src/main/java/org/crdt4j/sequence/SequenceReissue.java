@@ -8,8 +8,8 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.Reissuing;
-import org.crdt4j.causality.Versions;
+import org.crdt4j.causality.DeviceEdit;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.sequence.Differences.Hunk;
 import org.jspecify.annotations.Nullable;
 
@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class SequenceReissue {
 
     private final SequenceStore own;
-    private final Versions<SequenceStore> at;
-    private final Reissuing edit;
+    private final EditStates<SequenceStore> at;
+    private final DeviceEdit edit;
     private final List<Span> inserted = new ArrayList<>();
 
     /* the order in which the user had the elements, and the present one with the inserts so far */
     private final Order made;
     private Order order;
 
-    SequenceReissue(SequenceStore own, Versions<SequenceStore> at, Reissuing edit) {
+    SequenceReissue(SequenceStore own, EditStates<SequenceStore> at, DeviceEdit edit) {
         this.own = own;
         this.at = at;
         this.edit = edit;
@@ -37,7 +37,7 @@ final class SequenceReissue {
     }
 
     SequenceStore delta() {
-        if (edit.purpose() == Reissuing.Purpose.MATCH) {
+        if (edit.purpose() == DeviceEdit.Purpose.MATCH) {
             match();
             return own.bottom();
         }
@@ -133,7 +133,7 @@ final class SequenceReissue {
 
     /* An edit that is held back is issued after all waiting ones, so it may get an anchor that a later edit has inserted. */
     private void noteAnchor(@Nullable Dot anchor) {
-        if (anchor != null && edit.purpose() == Reissuing.Purpose.HOLD_BACK) {
+        if (anchor != null && edit.purpose() == DeviceEdit.Purpose.HOLD_BACK) {
             edit.needs(anchor);
         }
     }
@@ -156,7 +156,7 @@ final class SequenceReissue {
             left = made.previous(left);
             right = made.next(right);
         }
-        return edit.purpose() == Reissuing.Purpose.SET_ASIDE ? indexBefore(right) : 0;
+        return edit.purpose() == DeviceEdit.Purpose.SET_ASIDE ? indexBefore(right) : 0;
     }
 
     /* Work may begin with elements of its earlier parts, which the user's order lacks. An insert at the start of that order follows them. */

@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.RepairDots;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Revival;
-import org.crdt4j.causality.Survivors;
+import org.crdt4j.causality.RevivalSurvivors;
 import org.jspecify.annotations.Nullable;
 
 /** Brings back the expired elements of a text or list, in the order of an earlier store; see {@link SequenceStore#revived}. */
@@ -32,7 +32,7 @@ final class SequenceRevival {
     private final SequenceStore present;
     private final Order earlier;
     private final Revival revival;
-    private final Reissue events;
+    private final RepairDots events;
 
     /* the names of the visible elements of both stores */
     private final List<Dot> now;
@@ -44,20 +44,20 @@ final class SequenceRevival {
     /* the replica whose copies the other elements are arranged around; null if there are no copies yet */
     private final @Nullable ReplicaId leader;
 
-    private final Survivors survivors;
+    private final RevivalSurvivors survivors;
     private final boolean precedesDeletion;
 
     /* whether an earlier element has expired, or has given way to the copy of another replica */
     private final boolean isDisplaced;
 
-    SequenceRevival(SequenceStore present, SequenceStore earlier, Revival revival, Reissue events) {
+    SequenceRevival(SequenceStore present, SequenceStore earlier, Revival revival, RepairDots events) {
         this.present = present;
         this.earlier = earlier.order();
         this.revival = revival;
         this.events = events;
         now = names(present.order());
         then = names(this.earlier);
-        survivors = new Survivors(now, revival, events);
+        survivors = new RevivalSurvivors(now, revival, events);
         precedesDeletion = then.stream().anyMatch(revival.expired()::covers);
         Map<Dot, Dot> chosen = new HashMap<>();
         for (Dot name : then) {

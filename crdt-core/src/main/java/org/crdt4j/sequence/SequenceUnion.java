@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.RepairDots;
 
 /** Merges two sequences that should be equal but differ. */
 final class SequenceUnion {
@@ -25,7 +25,7 @@ final class SequenceUnion {
      * @param events records the replaced events
      * @return the elements; none, and nothing is recorded, if both have the same visible elements
      */
-    static List<Element> of(SequenceStore one, SequenceStore other, Reissue events) {
+    static List<Element> of(SequenceStore one, SequenceStore other, RepairDots events) {
         List<Element> mine = elements(one.order());
         List<Element> theirs = elements(other.order());
         List<Differences.Hunk> hunks = Differences.between(mine, theirs);

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.Inventory.Tally;
-import org.crdt4j.causality.Lineage;
-import org.crdt4j.causality.Lineage.Fate;
-import org.crdt4j.causality.Lineage.Recount;
+import org.crdt4j.causality.RevivalLineage;
+import org.crdt4j.causality.RevivalLineage.Fate;
+import org.crdt4j.causality.RevivalLineage.Recount;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.store.InternalSet;
 
-/** Converts a {@link Lineage} to the texts in notes, and back. The format is described with the internal sets of the protocol. */
+/** Converts a {@link RevivalLineage} to the texts in notes, and back. The format is described with the internal sets of the protocol. */
 final class Facts {
 
     /* These keep a note far below the limit of a value, and bound the work that one text can cause. */
@@ -57,7 +57,7 @@ final class Facts {
     }
 
     /** Returns the facts as one text for each note; at least one. The number of texts does not depend on the numbers of the dots. */
-    List<String> write(Lineage lineage) {
+    List<String> write(RevivalLineage lineage) {
         List<String> facts = new ArrayList<>();
         for (Fate fate : Fate.values()) {
             lineage.dots(fate)
@@ -120,7 +120,7 @@ final class Facts {
     }
 
     /** Adds the facts of a text to a lineage. Ignores those that are malformed, or that a later release has added. */
-    void read(String text, Lineage lineage) {
+    void read(String text, RevivalLineage lineage) {
         for (String fact : text.split(" ", -1)) {
             try {
                 read(List.of(fact.split(",", -1)).iterator(), lineage);
@@ -133,7 +133,7 @@ final class Facts {
         }
     }
 
-    private void read(Iterator<String> parts, Lineage lineage) {
+    private void read(Iterator<String> parts, RevivalLineage lineage) {
         switch (parts.next()) {
             case "E" -> readRun(Fate.EXPIRED, parts, lineage);
             case "R" -> readRun(Fate.REMOVED, parts, lineage);
@@ -154,7 +154,7 @@ final class Facts {
         }
     }
 
-    private void readRun(Fate fate, Iterator<String> parts, Lineage lineage) {
+    private void readRun(Fate fate, Iterator<String> parts, RevivalLineage lineage) {
         Dot first = dot(parts);
         long length = number(parts);
         long last = Math.addExact(first.counter(), length - 1);

@@ -7,7 +7,7 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotStore;
-import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.RepairDots;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
@@ -100,7 +100,7 @@ final class Reviver {
     /* runs a revival whose events follow a given number, without changing anything; returns whether it would change the object */
     private <S extends DotStore<S>> boolean tryOut(S present, S earlier, Revival revival, long lastEvent) {
         long[] last = {lastEvent};
-        Reissue events = new Reissue(() -> new Dot(identity.id(), ++last[0]));
+        RepairDots events = new RepairDots(() -> new Dot(identity.id(), ++last[0]));
         present.revived(earlier, revival, events);
         return events.count() > 0;
     }

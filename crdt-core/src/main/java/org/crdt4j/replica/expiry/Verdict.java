@@ -11,8 +11,8 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.Inventory.Tally;
-import org.crdt4j.causality.Lineage;
-import org.crdt4j.causality.Lineage.Fate;
+import org.crdt4j.causality.RevivalLineage;
+import org.crdt4j.causality.RevivalLineage.Fate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.VersionVector;
@@ -32,8 +32,8 @@ final class Verdict {
     private final List<Note> missed;
 
     /* the facts of all notes, and of those that the earlier state had seen */
-    private final Lineage known = new Lineage();
-    private final Lineage past = new Lineage();
+    private final RevivalLineage known = new RevivalLineage();
+    private final RevivalLineage past = new RevivalLineage();
 
     /* the last dots of the tallies that the earlier state had already lost to an expiry */
     private final CausalContext expiredBefore;
@@ -75,7 +75,7 @@ final class Verdict {
         report(known);
     }
 
-    private void report(Lineage lineage) {
+    private void report(RevivalLineage lineage) {
         lineage.add(Fate.REMOVED, removed);
         lineage.add(Fate.CONCURRENT, concurrentCounts);
         afterResets.forEach(lineage::addAfterReset);
@@ -148,7 +148,7 @@ final class Verdict {
                 && (earlier.from() < expired.to() || (earlier.from() == expired.to() && !isOwn(earlier)));
     }
 
-    private static CausalContext expiredIn(Lineage lineage) {
+    private static CausalContext expiredIn(RevivalLineage lineage) {
         return lineage.dots(Fate.EXPIRED).join(lastDotsOf(lineage.tallies()));
     }
 

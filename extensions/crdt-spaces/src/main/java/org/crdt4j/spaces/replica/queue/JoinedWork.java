@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.DeviceEdit.Purpose;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.error.CrdtException;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.DeviceEdit.Purpose;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.spaces.replica.upload.PushJoin;

@@ -16,9 +16,9 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
-import org.crdt4j.causality.NewNames;
+import org.crdt4j.causality.ReissuedNames;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.DeviceEdit.Purpose;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
@@ -84,7 +84,7 @@ final class OperationsReplay<O, S extends Delta<S>> implements ObjectReplay {
 
         final long number;
         final VersionVector atServer;
-        final NewNames names = new NewNames(false);
+        final ReissuedNames names = new ReissuedNames(false);
 
         /* the last number of the operations, and of the elements of a text or list, of each author: as made, and as issued */
         final Map<ReplicaId, Long> madeCounts = new HashMap<>();

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
-import org.crdt4j.causality.Reissuing;
+import org.crdt4j.causality.DeviceEdit;
 
 /**
  * What the edits of one object that are set aside or dropped had removed. That content comes back, but the user has made the later edits without
@@ -33,7 +33,7 @@ final class RefusedRemovals {
     }
 
     /** Lets an edit need the first of them whose content it clears. */
-    void share(Reissuing edit) {
+    void share(DeviceEdit edit) {
         if (byEvent.isEmpty()) {
             return;
         }

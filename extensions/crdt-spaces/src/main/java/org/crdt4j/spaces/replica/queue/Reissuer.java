@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
-import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.DeviceEdit.Purpose;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ReplicaState;

@@ -3,7 +3,7 @@ package org.crdt4j.spaces.replica.queue;
 
 import java.util.List;
 import java.util.Optional;
-import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.DeviceEdit.Purpose;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.KnownTypes;

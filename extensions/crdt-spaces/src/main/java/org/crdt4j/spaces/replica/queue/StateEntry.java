@@ -4,7 +4,7 @@ package org.crdt4j.spaces.replica.queue;
 import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.Reissuing.Purpose;
+import org.crdt4j.causality.DeviceEdit.Purpose;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;

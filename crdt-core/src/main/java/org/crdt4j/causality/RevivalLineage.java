@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * order, so replicas that know the same facts draw the same conclusions. Not thread-safe.
  */
 @InternalApi
-public final class Lineage {
+public final class RevivalLineage {
 
     /** What is known about a dot. */
     public enum Fate {
@@ -51,7 +51,7 @@ public final class Lineage {
     private final Map<Dot, List<Recount>> recountsByHolder = new HashMap<>();
 
     /** Creates a lineage without facts. */
-    public Lineage() {}
+    public RevivalLineage() {}
 
     /** Records the fate of a run of dots. */
     public void add(Fate fate, ReplicaId origin, long low, long high) {

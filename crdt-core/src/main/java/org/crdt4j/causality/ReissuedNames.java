@@ -12,7 +12,7 @@ import org.crdt4j.annotation.InternalApi;
  * A name does not prove that the present state has the content, since its edit may have been left out. Not thread-safe.
  */
 @InternalApi
-public final class NewNames {
+public final class ReissuedNames {
 
     private record Range(long last, Dot first) {}
 
@@ -22,7 +22,7 @@ public final class NewNames {
     private final boolean hasOtherDefaults;
 
     /** Creates an instance for an object, of which the device may be giving up its initial content for that of the server. */
-    public NewNames(boolean hasOtherDefaults) {
+    public ReissuedNames(boolean hasOtherDefaults) {
         this.hasOtherDefaults = hasOtherDefaults;
     }
 

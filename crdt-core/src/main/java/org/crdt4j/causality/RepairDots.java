@@ -6,13 +6,13 @@ import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 
 /**
- * Reissues content under new events when two replicas have seen the same events but hold different content. The content could not stay
- * under its old dots, since a replica that has seen a dot and does not hold it treats it as removed.
+ * Gives new dots to the content that a repair or a {@link Revival} brings back, and records the dots that they replace. The content could
+ * not stay under its old dots, since a replica that has seen a dot and does not hold it treats it as removed.
  *
  * <p>Not thread-safe.
  */
 @InternalApi
-public final class Reissue {
+public final class RepairDots {
 
     private final Supplier<Dot> events;
     private final MutableCausalContext context = new MutableCausalContext();
@@ -23,7 +23,7 @@ public final class Reissue {
      *
      * @param events creates new events
      */
-    public Reissue(Supplier<Dot> events) {
+    public RepairDots(Supplier<Dot> events) {
         this.events = Objects.requireNonNull(events, "events");
     }
 

@@ -13,9 +13,12 @@ import java.util.function.UnaryOperator;
 import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
-/** One edit of one object while it is {@linkplain Reissuable issued again}. It collects the context of the new delta. Not thread-safe. */
+/**
+ * One unsent edit of an offline device in one object, while it is {@linkplain Reissuable issued again}. It collects the context of the new
+ * delta. Not thread-safe.
+ */
 @InternalApi
-public final class Reissuing {
+public final class DeviceEdit {
 
     /** Why the edit is issued. */
     @InternalApi
@@ -47,7 +50,7 @@ public final class Reissuing {
     public record Source(
             DotCover events,
             DotCover context,
-            NewNames names,
+            ReissuedNames names,
             Predicate<ReplicaId> isDefault,
             DotCover heldBack,
             CausalContext unseen,
@@ -77,7 +80,7 @@ public final class Reissuing {
      *
      * @param events returns the first of some number of new events of the author; null if the edit keeps its numbers
      */
-    public Reissuing(Source source, Purpose purpose, ReplicaId author, @Nullable IntFunction<Dot> events) {
+    public DeviceEdit(Source source, Purpose purpose, ReplicaId author, @Nullable IntFunction<Dot> events) {
         this.source = source;
         this.purpose = purpose;
         this.author = author;
@@ -95,18 +98,18 @@ public final class Reissuing {
     }
 
     /** Returns the names that earlier edits have got. */
-    public NewNames names() {
+    public ReissuedNames names() {
         return source.names;
     }
 
     /** Issues a store inside another one. */
     @SuppressWarnings("unchecked") // only built-in types get here, and all their stores have the interface
-    public <S> S of(S store, Versions<S> at) {
+    public <S> S of(S store, EditStates<S> at) {
         return ((Reissuable<S>) store).reissued(at, this);
     }
 
     /** Issues a store together with the initial content in it, for a place that the content of the server lacks. */
-    public <S> S withDefaults(S store, Versions<S> at) {
+    public <S> S withDefaults(S store, EditStates<S> at) {
         boolean before = includesDefaults;
         includesDefaults = true;
         S result = of(store, at);
@@ -160,7 +163,7 @@ public final class Reissuing {
     }
 
     /** Returns whether a place had only content that is held back, so that no other replica needs to hear of its removal. */
-    public boolean hadOnlyHeldBack(Versions<? extends DotStore<?>> at) {
+    public boolean hadOnlyHeldBack(EditStates<? extends DotStore<?>> at) {
         return at.present().isEmpty() && has(at.before(), this::isHeldBack);
     }
 
@@ -172,7 +175,7 @@ public final class Reissuing {
     /**
      * Returns whether new content is still wanted. It is not if the edit is held back and a later one has removed it.
      *
-     * @param isInLaterState whether {@link Versions#after} has it
+     * @param isInLaterState whether {@link EditStates#after} has it
      */
     public boolean keeps(boolean isInLaterState) {
         return keepsAll || keepsUnlessRemoved(isInLaterState);
@@ -279,7 +282,7 @@ public final class Reissuing {
      * Removes what the edit replaces in a place that has one dot for each concurrent write. That includes the writes which an edit that is
      * now left out had replaced before, since the user no longer saw them. An edit of a default replaces all that the server has in its place.
      */
-    public void supersede(DotStore<?> own, Versions<? extends DotStore<?>> at) {
+    public void supersede(DotStore<?> own, EditStates<? extends DotStore<?>> at) {
         if (hasNew(own) || has(at.before(), source.context::covers)) {
             /* An edit that is held back must not replace the later writes that go ahead of it. */
             CausalContext gone = once(

@@ -12,10 +12,10 @@ import org.crdt4j.annotation.InternalApi;
  * @param after that state with the edit. For an edit that is held back it has all later edits too, since those go ahead of it
  */
 @InternalApi
-public record Versions<S>(S present, S before, S after) {
+public record EditStates<S>(S present, S before, S after) {
 
     /** Returns a place inside this one. */
-    public <Z> Versions<Z> map(Function<? super S, ? extends Z> part) {
-        return new Versions<>(part.apply(present), part.apply(before), part.apply(after));
+    public <Z> EditStates<Z> map(Function<? super S, ? extends Z> part) {
+        return new EditStates<>(part.apply(present), part.apply(before), part.apply(after));
     }
 }

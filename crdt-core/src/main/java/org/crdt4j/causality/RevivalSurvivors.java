@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.causality.Lineage.Fate;
+import org.crdt4j.causality.RevivalLineage.Fate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * creates the dots of new copies. Not thread-safe.
  */
 @InternalApi
-public final class Survivors {
+public final class RevivalSurvivors {
 
     private final Revival revival;
-    private final Lineage known;
-    private final Reissue events;
+    private final RevivalLineage known;
+    private final RepairDots events;
 
     /* the dot that stays, by the original dot of its element */
     private final Map<Dot, Dot> staying = new HashMap<>();
     private final List<Dot> dropped = new ArrayList<>(0);
 
     /** Selects among the dots of the present elements. The others are {@linkplain #dropped dropped}. */
-    public Survivors(List<Dot> present, Revival revival, Reissue events) {
+    public RevivalSurvivors(List<Dot> present, Revival revival, RepairDots events) {
         this.revival = revival;
         this.known = revival.known();
         this.events = events;

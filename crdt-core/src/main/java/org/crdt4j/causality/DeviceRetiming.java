@@ -15,7 +15,7 @@ import org.crdt4j.annotation.InternalApi;
  * <p>Not thread-safe.
  */
 @InternalApi
-public final class Retiming {
+public final class DeviceRetiming {
 
     private final BiPredicate<Dot, HybridTimestamp> selection;
     private final int most;
@@ -32,7 +32,7 @@ public final class Retiming {
      * @param events creates new events
      * @param clock creates new times
      */
-    public Retiming(
+    public DeviceRetiming(
             BiPredicate<Dot, HybridTimestamp> selection,
             int most,
             Supplier<Dot> events,
