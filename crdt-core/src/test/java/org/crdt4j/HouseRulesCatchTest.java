@@ -85,7 +85,7 @@ final class HouseRulesCatchTest {
     @ValueSource(
             strings = {
                 "Object type = org.crdt4j.replica.store.ReplicaState.class",
-                "org.crdt4j.crdt.Copies.leasingOf(null)",
+                "org.crdt4j.crdt.CausalParts.leasingOf(null)",
                 "org.crdt4j.replica.Replica.builder(null).parts()",
                 "Runnable tick = org.crdt4j.replica.Replica.builder(null).open().parts()::tick"
             })

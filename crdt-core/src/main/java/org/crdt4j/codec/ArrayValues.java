@@ -196,7 +196,7 @@ final class ArrayValues {
         long id = in.bytes().readCount();
         Class<?> element = id < Codec.Builder.FIRST_ID ? ELEMENTS.get((int) id) : in.classOf(id);
         if (element == null) {
-            throw Refusals.unknownTag((int) id);
+            throw UnusableValues.unknownTag((int) id);
         }
         for (long left = dimensions - 1; left > 0; left--) {
             element = Array.newInstance(element, 0).getClass();

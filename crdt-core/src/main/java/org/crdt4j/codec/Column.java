@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import org.crdt4j.crdt.StandaloneMerge;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.annotation.CheckReturnValue;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Clashes;
-import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -121,7 +121,7 @@ public final class Column<T extends Crdt<?, ?>> {
                 && LostCommits.areIn(arriving, object, writer.identity())) {
             LostCommits.warnOnce(placeName, type.name());
         }
-        Copies.join(object, arriving);
+        StandaloneMerge.join(object, arriving);
         return codec.encodeRow(
                 type,
                 object.state(),

@@ -71,7 +71,7 @@ record EnumClass(
             return replacement;
         }
         if (replacement != null) {
-            throw Refusals.changed(
+            throw UnusableValues.changed(
                     this,
                     "is the constant " + name
                             + ", which was removed, and a key, an element or a value that is compared: keep"
@@ -85,7 +85,7 @@ record EnumClass(
     }
 
     private IncompatibleTypeException unknown(String name) {
-        return Refusals.changed(
-                this, "is the constant " + Refusals.shorten(name) + ", which is not known here: update this node");
+        return UnusableValues.changed(
+                this, "is the constant " + UnusableValues.shorten(name) + ", which is not known here: update this node");
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import org.crdt4j.crdt.CausalParts;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,7 +9,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.RunningTotals;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
-import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.platform.Logger;
@@ -25,7 +25,7 @@ final class LostCommits {
     @SuppressWarnings("unchecked") // both have the type of the column
     static boolean areIn(Delta<?> arriving, Crdt<?, ?> object, ReplicaId identity) {
         if (arriving instanceof Causal<?> causal && object instanceof CausalCrdt<?, ?>) {
-            return causal.context().max(identity) > Copies.seenBy(object).max(identity);
+            return causal.context().max(identity) > CausalParts.seenBy(object).max(identity);
         }
         return arriving instanceof RunningTotals<?> totals
                 && ((RunningTotals<Object>) totals).hasChangeBy(identity, object.state());

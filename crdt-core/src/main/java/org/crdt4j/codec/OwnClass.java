@@ -49,7 +49,7 @@ record OwnClass(int id, Class<?> type, Function<Object, ?> writer, Function<Obje
             in.setDoubt(outer);
         } else {
             /* The stored value may have kept its unknown parts, but the stored value itself is discarded. */
-            in.doubt(() -> Refusals.changed(
+            in.doubt(() -> UnusableValues.changed(
                     this, "is stored as a value that is not known here in all its parts: update this node"));
         }
         if (stored == null) {
@@ -59,10 +59,10 @@ record OwnClass(int id, Class<?> type, Function<Object, ?> writer, Function<Obje
         try {
             value = instanceOf(stored);
         } catch (Exception refusal) {
-            throw Refusals.refused(this, "is refused by the reader here", refusal);
+            throw UnusableValues.refused(this, "is refused by the reader here", refusal);
         }
         if (!type.isInstance(value)) {
-            throw Refusals.changed(this, "became something else: the reader has given " + value);
+            throw UnusableValues.changed(this, "became something else: the reader has given " + value);
         }
         return value;
     }

@@ -108,7 +108,7 @@ final class Platform {
             return Currency.getInstance(code);
         } catch (IllegalArgumentException unknown) {
             throw new IncompatibleTypeException(
-                    "the currency '" + Refusals.shorten(code) + "', which this Java runtime does not know: update it");
+                    "the currency '" + UnusableValues.shorten(code) + "', which this Java runtime does not know: update it");
         }
     }
 

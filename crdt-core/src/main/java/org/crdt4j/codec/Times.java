@@ -179,7 +179,7 @@ final class Times {
             zone = ZoneId.of(id);
         } catch (DateTimeException unknown) {
             throw new IncompatibleTypeException(
-                    "the time zone '" + Refusals.shorten(id) + "', which this Java runtime does not know: update it");
+                    "the time zone '" + UnusableValues.shorten(id) + "', which this Java runtime does not know: update it");
         }
         if (zone instanceof ZoneOffset) {
             throw WireInput.corrupt("an offset in the place of a time zone");

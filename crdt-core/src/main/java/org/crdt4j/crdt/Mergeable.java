@@ -49,12 +49,12 @@ public interface Mergeable<T extends Crdt<?, ?>> {
      *     overwritten, nor in a type that is no {@link CausalCrdt}, such as {@code PnCounter}
      */
     default T merge(T other) {
-        return Copies.merge(this, Objects.requireNonNull(other, "other"));
+        return StandaloneMerge.merge(this, Objects.requireNonNull(other, "other"));
     }
 
     /** Returns an independent copy with a replica ID of its own and no observer. It takes time in proportion to the state. */
     default T fork() {
-        return Copies.fork(this, null);
+        return StandaloneMerge.fork(this, null);
     }
 
     /**
@@ -65,7 +65,7 @@ public interface Mergeable<T extends Crdt<?, ?>> {
      * For stored objects, use {@code Codec.column}, which gives each its own.
      */
     default T fork(ReplicaId identity) {
-        return Copies.fork(this, Objects.requireNonNull(identity, "identity"));
+        return StandaloneMerge.fork(this, Objects.requireNonNull(identity, "identity"));
     }
 
     /**

@@ -97,7 +97,7 @@ record ProtectedValue(Policy<?> policy, List<String> names) {
             if (part.isWritten(nested, part.valueIn(nested.shownAfter()), true)) {
                 return true;
             }
-            component.storedNames().forEach(name -> others.removeAll(List.of(name, Copies.noteOf(name))));
+            component.storedNames().forEach(name -> others.removeAll(List.of(name, MirroredRegister.noteOf(name))));
         }
         return others.stream().anyMatch(name -> nested.at(List.of(name)).isWrittenAs(kind -> true));
     }

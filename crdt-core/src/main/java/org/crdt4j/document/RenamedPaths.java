@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the paths in which an application uses the new name of a renamed component. A document does not say which record it holds, so a
- * path is never redirected on suspicion: it follows a note of {@link Copies}, or else it is refused where it would miss the component's field.
+ * path is never redirected on suspicion: it follows a note of {@link MirroredRegister}, or else it is refused where it would miss the component's field.
  * The log names a path that may miss it, and one that a program of a release up to 0.3.0 may use, since that program has to keep working.
  */
 final class RenamedPaths {
@@ -33,9 +33,9 @@ final class RenamedPaths {
         if (document != null && !document.kindsOf(name).isEmpty()) {
             return name;
         }
-        if (document != null && !document.kindsOf(Copies.noteOf(name)).isEmpty()) {
+        if (document != null && !document.kindsOf(MirroredRegister.noteOf(name)).isEmpty()) {
             return Objects.requireNonNullElse(
-                    Copies.onlyNameOf(Place.all(root, parent, List.of(name)).get(0)), name);
+                    MirroredRegister.onlyNameOf(Place.all(root, parent, List.of(name)).get(0)), name);
         }
         records.forEach(record -> check(document, name, record, changes));
         return name;
@@ -67,6 +67,6 @@ final class RenamedPaths {
                         .recordsRenamingTo(place.lastName())
                         .isEmpty()
                 ? null
-                : Copies.originalOf(place);
+                : MirroredRegister.originalOf(place);
     }
 }

@@ -101,7 +101,7 @@ record SplitField(FieldForm form) {
     void assign(List<Place> places, @Nullable String copyName, @Nullable Object value, WritePlan plan) {
         if (value == null) {
             places.forEach(place -> plan.add(() -> place.removeOnly(Kind.REGISTER)));
-            Copies.notesOf(places).forEach(note -> plan.add(() -> note.removeOnly(Kind.REGISTER)));
+            MirroredRegister.notesOf(places).forEach(note -> plan.add(() -> note.removeOnly(Kind.REGISTER)));
             return;
         }
         Place first = places.get(0);
@@ -110,7 +110,7 @@ record SplitField(FieldForm form) {
         all.removeIf(place -> !place.has(Kind.REGISTER) && !place.names().equals(copyPath));
         all.add(0, first);
         all.forEach(place -> form.compare(place, null, value, plan));
-        plan.add(() -> Copies.note(all));
+        plan.add(() -> MirroredRegister.note(all));
     }
 
     /* A text or a list is the sequence of its parts. Each part gets the changes of its own range. */

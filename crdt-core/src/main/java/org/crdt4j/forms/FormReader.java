@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.forms;
 
+import org.crdt4j.crdt.CausalParts;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.hooks.Renames;
@@ -71,7 +71,7 @@ final class FormReader implements WireInput {
     private Object readWithRenames() {
         Renames renames = RenamesFormat.read(in);
         Crdt<?, ?> object = (Crdt<?, ?>) readValue();
-        Copies.adopt(object, renames);
+        CausalParts.adopt(object, renames);
         return object;
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.forms;
 
+import org.crdt4j.crdt.CausalParts;
+import org.crdt4j.crdt.Ownership;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -20,7 +22,6 @@ import java.util.SortedSet;
 import java.util.UUID;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.document.Document;
@@ -119,7 +120,7 @@ final class FormWriter implements WireOutput {
     private void writeComposite(Object value) {
         int number = FormTable.numberOf(value);
         if (number >= 0) {
-            Copies.checkStandalone(value);
+            Ownership.checkStandalone(value);
             writeRenames(value);
             out.writeCount(FIRST_OF_TABLE + (long) number);
             FormTable.format(number).write(value, this);
@@ -144,7 +145,7 @@ final class FormWriter implements WireOutput {
     /* Only documents need them, and all other forms stay readable for 0.6.0. */
     private void writeRenames(Object value) {
         if (value instanceof NestingMap<?, ?, ?, ?, ?> map && value instanceof Mergeable<?> typed) {
-            Renames renames = Copies.historiesOf(map).renames();
+            Renames renames = CausalParts.historiesOf(map).renames();
             if (!renames.isEmpty()
                     && typed.crdtType().name().contains(Document.type().name())) {
                 out.writeCount(WITH_RENAMES);

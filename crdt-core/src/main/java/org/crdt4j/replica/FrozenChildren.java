@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.crdt.CausalParts;
 import java.util.HashMap;
 import java.util.Map;
 import org.crdt4j.causality.DotMap;
@@ -10,7 +11,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
-import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.map.KeyedStore;
@@ -40,7 +40,7 @@ final class FrozenChildren<K, T extends CausalCrdt<S, C>, S extends DotStore<S>,
         ReplicaContext context = ReplicaContext.of(READER, new HybridClock(Clocks.EPOCH));
         context.context().addAll(state.context());
         frozen = LeaseKeeper.viewOf(live, type.over(context, state.store()));
-        Copies.adopt(frozen, Copies.historiesOf(live));
+        CausalParts.adopt(frozen, CausalParts.historiesOf(live));
     }
 
     Map<K, Object> asMap() {

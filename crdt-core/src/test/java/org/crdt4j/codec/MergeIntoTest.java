@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.crdt4j.crdt.StandaloneMerge;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +20,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.crdt.Copies;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -159,7 +159,7 @@ final class MergeIntoTest {
                 String place = "seed " + seed + ", step " + step;
                 /* Loading turns the delta of a change into a state, whose removals are applied in another order. */
                 Consumer<T> reference = chosen % 3 == 0
-                        ? target -> Copies.joinStored(target, CODEC.decode(kind.type(), bytes))
+                        ? target -> StandaloneMerge.joinStored(target, CODEC.decode(kind.type(), bytes))
                         : target -> target.merge(CODEC.load(kind.type(), bytes));
 
                 assertEquals(
@@ -169,7 +169,7 @@ final class MergeIntoTest {
 
                 T expected = twin.get();
                 assertEquals(
-                        Copies.joinStored(expected, CODEC.decode(kind.type(), bytes)),
+                        StandaloneMerge.joinStored(expected, CODEC.decode(kind.type(), bytes)),
                         CODEC.mergeInto(receiver, bytes),
                         place);
                 assertEquals(expected, receiver, place);
@@ -197,7 +197,7 @@ final class MergeIntoTest {
                 bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
 
                 List<String> expected =
-                        outcome(mine.fork(), true, target -> Copies.joinStored(target, decodeAsLoadDoes(kind, bytes)));
+                        outcome(mine.fork(), true, target -> StandaloneMerge.joinStored(target, decodeAsLoadDoes(kind, bytes)));
                 List<String> actual = outcome(mine.fork(), true, target -> CODEC.mergeInto(target, bytes));
 
                 String place = "seed " + seed + ", trial " + trial;

@@ -167,7 +167,7 @@ class CausalCrdtTest {
     void joinWithinAnUpdateOfAReplica_isRefused() {
         Causal<DotMap<String, DotSet>> foreign = new AddWinsSet<String>(surroundings(2)).add("x");
         set.add("own"); // The set now owns its store, so a join could take the shortcut for one event.
-        Copies.markAsOwned(set);
+        Ownership.markAsOwned(set);
 
         set.inOneDelta(() -> {
             assertThrows(IllegalStateException.class, () -> set.join(foreign));

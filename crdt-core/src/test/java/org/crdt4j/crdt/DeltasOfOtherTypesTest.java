@@ -43,7 +43,7 @@ final class DeltasOfOtherTypesTest {
             for (Subject<?> sender : KEYED) {
                 for (Causal<?> delta : sender.deltas()) {
                     if (KEYED.indexOf(sender) == KEYED.indexOf(receiver)) {
-                        assertTrue(Copies.join(receiver.factory.get(), delta));
+                        assertTrue(StandaloneMerge.join(receiver.factory.get(), delta));
                     } else {
                         assertRefuses(receiver.factory.get(), delta);
                     }
@@ -56,7 +56,7 @@ final class DeltasOfOtherTypesTest {
     private static void assertRefuses(CausalCrdt<?, ?> object, Causal<?> delta) {
         Causal<?> before = object.state();
         String message = assertThrows(
-                        IncompatibleTypeException.class, () -> Copies.join(object, delta), object + " and " + delta)
+                        IncompatibleTypeException.class, () -> StandaloneMerge.join(object, delta), object + " and " + delta)
                 .getMessage();
         assertTrue(message.contains(object.getClass().getSimpleName()), message);
         assertEquals(before, object.state());

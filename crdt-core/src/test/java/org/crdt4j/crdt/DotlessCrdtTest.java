@@ -99,7 +99,7 @@ final class DotlessCrdtTest {
             CrdtType<T, D, C> type, Function<T, D> mutator) {
         D foreign = mutator.apply(type.create(context(2)));
         T object = type.create(context(1));
-        Copies.markAsOwned(object);
+        Ownership.markAsOwned(object);
 
         object.inOneDelta(() -> assertThrows(IllegalStateException.class, () -> object.join(foreign)));
 

@@ -19,7 +19,7 @@ final class DigestReceiver {
     private final Introductions introductions;
     private final UnreadableObjects unreadable;
     private final Comparison comparison;
-    private final Refusals refusals;
+    private final RefusalBackoff refusals;
 
     DigestReceiver(
             ReplicaState state,
@@ -34,7 +34,7 @@ final class DigestReceiver {
         this.introductions = introductions;
         this.unreadable = unreadable;
         this.comparison = comparison;
-        this.refusals = new Refusals(state.received(), state.counters());
+        this.refusals = new RefusalBackoff(state.received(), state.counters());
     }
 
     Reaction onDigest(Message.Digest digest) {

@@ -15,12 +15,12 @@ final class History {
     private final int most;
     private final Deque<Step> toUndo = new ArrayDeque<>();
     private final Deque<Step> toRedo = new ArrayDeque<>();
-    private final Copies copies = new Copies();
+    private final RestoredElements copies = new RestoredElements();
 
     /* The effects of undo or redo in the open transaction; discarded if that is rolled back. */
     private @Nullable Deque<Step> source;
     private int taken;
-    private final List<Copies.Copy> made = new ArrayList<>();
+    private final List<RestoredElements.Copy> made = new ArrayList<>();
 
     /**
      * One transaction.

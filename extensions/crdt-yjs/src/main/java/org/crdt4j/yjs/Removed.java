@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param key their key, null in a sequence
  */
 record Removed(
-        Copies.Part part,
+        RestoredElements.Part part,
         int kind,
         @Nullable Object content,
         List<Removed> inside,
-        Copies.@Nullable Part above,
-        Copies.@Nullable Part left,
+        RestoredElements.@Nullable Part above,
+        RestoredElements.@Nullable Part left,
         @Nullable String key) {
 
     /* a peer can nest types to any depth */
@@ -65,11 +65,11 @@ record Removed(
         int end = Math.min(item.end(), item.client.start());
         Item above = item.parent().item;
         return new Removed(
-                new Copies.Part(item.client, item.clock, end),
+                new RestoredElements.Part(item.client, item.clock, end),
                 item.kind,
                 item.part(0, end - item.clock),
                 item.kind == Item.TYPE && depth < DEPTH ? inside(item.branch(), transaction, depth + 1) : List.of(),
-                above == null ? null : new Copies.Part(above.client, above.clock, above.end()),
+                above == null ? null : new RestoredElements.Part(above.client, above.clock, above.end()),
                 leftOf(item, transaction),
                 item.key);
     }
@@ -94,11 +94,11 @@ record Removed(
     }
 
     /* Includes elements that were deleted in the same transaction, since they are restored together. */
-    private static Copies.@Nullable Part leftOf(Item item, Transaction transaction) {
+    private static RestoredElements.@Nullable Part leftOf(Item item, Transaction transaction) {
         Item left = item.left;
         while (left != null && left.deleted && !transaction.hasTaken(left)) {
             left = left.left;
         }
-        return left == null || item.key != null ? null : new Copies.Part(left.client, left.end() - 1, left.end());
+        return left == null || item.key != null ? null : new RestoredElements.Part(left.client, left.end() - 1, left.end());
     }
 }

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 final class Reversal {
 
     private final Store store;
-    private final Copies copies;
-    private final List<Copies.Copy> made;
+    private final RestoredElements copies;
+    private final List<RestoredElements.Copy> made;
 
     /* where to write: after an item, or at the beginning */
     private record Place(Branch branch, @Nullable Item left) {}
 
     /** Creates a reversal that adds its copies to the known ones, and to a list. */
-    Reversal(Store store, Copies copies, List<Copies.Copy> made) {
+    Reversal(Store store, RestoredElements copies, List<RestoredElements.Copy> made) {
         this.made = made;
         this.store = store;
         this.copies = copies;
@@ -28,7 +28,7 @@ final class Reversal {
         Set<Item> types = new LinkedHashSet<>();
         step.inserted().forEach((client, ranges) -> {
             for (int r = 0; r < ranges.size(); r++) {
-                copies.follow(new Copies.Part(client, ranges.clock(r), ranges.end(r)), part -> delete(part, types));
+                copies.follow(new RestoredElements.Part(client, ranges.clock(r), ranges.end(r)), part -> delete(part, types));
             }
         });
         types.forEach(type -> deleteIfEmpty(type, types));
@@ -41,7 +41,7 @@ final class Reversal {
     }
 
     /* Shared types are only collected, since others may have written into them. */
-    private void delete(Copies.Part part, Set<Item> types) {
+    private void delete(RestoredElements.Part part, Set<Item> types) {
         ClientItems client = part.client();
         for (int clock = part.clock(); clock < part.end(); ) {
             Item item = client.at(clock);
@@ -67,7 +67,7 @@ final class Reversal {
     }
 
     private @Nullable Place placeOf(Removed removed) {
-        Copies.Part part = removed.part();
+        RestoredElements.Part part = removed.part();
         Item self = store.endingAt(part.client(), part.end() - 1);
         if (self.kind != Item.GONE && !self.parent().isDeleted()) {
             return new Place(self.parent(), self);
@@ -101,7 +101,7 @@ final class Reversal {
         Branch branch = place.branch;
         Editing editing = new Editing(branch);
         Object content = contentOf(removed);
-        Copies.Part part = removed.part();
+        RestoredElements.Part part = removed.part();
         ClientItems self = store.self();
         int clock = self.end();
         Item written = place.left;
@@ -112,7 +112,7 @@ final class Reversal {
         } else {
             return written;
         }
-        Copies.Copy copy = new Copies.Copy(part, self, clock);
+        RestoredElements.Copy copy = new RestoredElements.Copy(part, self, clock);
         copies.add(copy);
         made.add(copy);
         if (content instanceof Branch inside) {

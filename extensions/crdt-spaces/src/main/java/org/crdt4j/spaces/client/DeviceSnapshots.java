@@ -4,7 +4,7 @@ package org.crdt4j.spaces.client;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.log.LogRead;
-import org.crdt4j.spaces.snapshot.Copies;
+import org.crdt4j.spaces.snapshot.TemporaryReplicas;
 import org.crdt4j.spaces.snapshot.SnapshotSource;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class DeviceSnapshots implements SnapshotSource {
 
     private final Client client;
-    private final Copies copies;
+    private final TemporaryReplicas copies;
 
     DeviceSnapshots(Client client) {
         this.client = client;
-        copies = new Copies(client.spaces.settings());
+        copies = new TemporaryReplicas(client.spaces.settings());
     }
 
     /* A snapshot would have to keep the unsent changes. The client asks again when it has sent everything. */

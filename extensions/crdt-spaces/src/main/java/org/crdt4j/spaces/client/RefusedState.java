@@ -47,12 +47,12 @@ final class RefusedState {
     private final DeviceSpace loaded;
     private final UnsentQueue queue;
     private final UnsentState state;
-    private final Refusals refusal;
+    private final RefusedPart refusal;
 
     /* the reason for each refused object, in the order of their events */
     private final Map<String, SyncReason> reasons = new LinkedHashMap<>();
 
-    RefusedState(Backlog backlog, Refusals refusal) {
+    RefusedState(Backlog backlog, RefusedPart refusal) {
         this.backlog = backlog;
         this.refusal = refusal;
         track = backlog.track;
@@ -67,7 +67,7 @@ final class RefusedState {
                     .forEachInterval((origin, first, last) -> objects.subMap(
                                     new Dot(origin, first), true, new Dot(origin, last), true)
                             .keySet()
-                            .forEach(event -> byEvent.put(event, Refusals.reasonOf(each))));
+                            .forEach(event -> byEvent.put(event, RefusedPart.reasonOf(each))));
         }
         byEvent.forEach((event, reason) -> reasons.put(Objects.requireNonNull(objects.get(event)), reason));
     }

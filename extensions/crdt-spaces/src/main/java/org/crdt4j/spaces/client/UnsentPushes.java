@@ -13,7 +13,7 @@ import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.crdt4j.spaces.replica.host.UnsentQueue;
 import org.crdt4j.spaces.runtime.Settings;
-import org.crdt4j.spaces.snapshot.Copies;
+import org.crdt4j.spaces.snapshot.TemporaryReplicas;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +25,12 @@ final class UnsentPushes {
     /** The events of the work that has returned after a revocation since the last snapshot. */
     final CausalContext returned;
 
-    private final Copies copies;
+    private final TemporaryReplicas copies;
     private final String space;
     private final LogRead whole;
     private final UnsentQueue.Parts parts;
 
-    private UnsentPushes(Copies copies, String space, LogRead whole, UnsentQueue.Parts parts, CausalContext returned) {
+    private UnsentPushes(TemporaryReplicas copies, String space, LogRead whole, UnsentQueue.Parts parts, CausalContext returned) {
         this.returned = returned;
         this.copies = copies;
         this.space = space;
@@ -50,7 +50,7 @@ final class UnsentPushes {
         if (parts == null || parts.unsent().isEmpty()) {
             return null;
         }
-        Copies copies = new Copies(settings);
+        TemporaryReplicas copies = new TemporaryReplicas(settings);
         long bytes = Replay.size(parts.unsent());
         return bytes <= DeviceLog.UNSENT_BYTES || Unconfirmed.isWorthKeeping(bytes, copies.stateOf(space, whole))
                 ? new UnsentPushes(copies, space, whole, parts, returned)

@@ -20,7 +20,7 @@
  * </pre>
  *
  * <p><b>Refusals.</b> The unsent changes of a space are a queue of <i>entries</i>, one for each transaction. The server stores nothing of a part
- * that it refuses. {@code Refusals} turns its answer into verdicts on entries, and a {@code ReissueStep} issues the queue again without these entries,
+ * that it refuses. {@code RefusedPart} turns its answer into verdicts on entries, and a {@code ReissueStep} issues the queue again without these entries,
  * as {@code org.crdt4j.spaces.replica.queue} explains. They become {@code Work}, which the {@code SetAsideStore} stores:
  *
  * <pre>

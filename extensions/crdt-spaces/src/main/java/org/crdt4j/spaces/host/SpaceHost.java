@@ -19,7 +19,7 @@ import org.crdt4j.spaces.memory.Share;
 import org.crdt4j.spaces.memory.UploadShares;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.snapshot.ClientsMark;
-import org.crdt4j.spaces.snapshot.Copies;
+import org.crdt4j.spaces.snapshot.TemporaryReplicas;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
@@ -35,7 +35,7 @@ public final class SpaceHost implements Archive.Host {
     private final LoadedSpaces spaces;
     private final Threads threads;
     private final Signals signals;
-    private final Copies copies;
+    private final TemporaryReplicas copies;
     private final StoredClasses classes;
 
     public SpaceHost(
@@ -46,7 +46,7 @@ public final class SpaceHost implements Archive.Host {
         this.spaces = spaces;
         this.threads = threads;
         this.signals = signals;
-        copies = new Copies(settings);
+        copies = new TemporaryReplicas(settings);
         classes = new StoredClasses(settings, store, leases);
     }
 

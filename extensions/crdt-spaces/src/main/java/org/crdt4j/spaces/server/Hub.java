@@ -55,7 +55,7 @@ public final class Hub implements SocketEndpoint {
     final VersionSigner signer;
     final Rooms rooms = new Rooms(this);
     final UploadFences fences;
-    final Refusals refusals = new Refusals(this::now);
+    final RefusalLog refusals = new RefusalLog(this::now);
 
     final DownloadQueue mediumDownloads;
     final DownloadQueue largeDownloads;

@@ -14,11 +14,11 @@ public final class ServerSnapshots implements SnapshotSource {
     private static final long SMALL_HEAP_BYTES = 256 << 10;
 
     private final LoadedSpaces spaces;
-    private final Copies copies;
+    private final TemporaryReplicas copies;
 
     public ServerSnapshots(Settings settings, LoadedSpaces spaces) {
         this.spaces = spaces;
-        copies = new Copies(settings);
+        copies = new TemporaryReplicas(settings);
     }
 
     @Override
@@ -42,7 +42,7 @@ public final class ServerSnapshots implements SnapshotSource {
             if (loaded.isUsedByOthers() || loaded.heapBytes() > SMALL_HEAP_BYTES) {
                 return whole;
             }
-            LoadedSpace.AtHead<List<byte[]>> state = loaded.atHead(Copies::encode);
+            LoadedSpace.AtHead<List<byte[]>> state = loaded.atHead(TemporaryReplicas::encode);
             loaded.replica().parts().trim(); // it would keep what it has sent, which its size does not include
             Store.Head head = state.head();
             boolean isCurrent =

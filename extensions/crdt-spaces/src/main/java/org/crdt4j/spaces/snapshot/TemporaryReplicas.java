@@ -14,11 +14,11 @@ import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.crdt4j.spaces.runtime.Settings;
 
 /** Builds short-lived replicas from what a store has, for snapshots, exports and the history. Thread-safe. */
-public final class Copies {
+public final class TemporaryReplicas {
 
     private final Settings settings;
 
-    public Copies(Settings settings) {
+    public TemporaryReplicas(Settings settings) {
         this.settings = settings;
     }
 

@@ -12,7 +12,7 @@ import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /** Counts and logs what an endpoint refuses, by the kind of the reason. Thread-safe. */
-final class Refusals {
+final class RefusalLog {
 
     /* Clients can cause refusals at will, so only one of each kind in this time is a warning. */
     private static final long TICKS_BETWEEN_WARNINGS = 60L * EndpointSettings.TICKS_A_SECOND;
@@ -22,7 +22,7 @@ final class Refusals {
     private final Map<SyncReason.Kind, Tally> tallies = new EnumMap<>(SyncReason.Kind.class);
     private final LongSupplier ticks;
 
-    Refusals(LongSupplier ticks) {
+    RefusalLog(LongSupplier ticks) {
         this.ticks = ticks;
         for (SyncReason.Kind kind : SyncReason.Kind.values()) {
             tallies.put(kind, new Tally(new AtomicLong(), new AtomicLong()));

@@ -8,7 +8,7 @@ import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaCounters;
 
 /** Backs off from requesting content that is refused each time, such as a value beyond the limits of this replica. Guarded by the replica's lock. */
-public final class Refusals {
+public final class RefusalBackoff {
 
     /* counted in digests */
     private static final int LONGEST = 32;
@@ -26,7 +26,7 @@ public final class Refusals {
     private boolean isRefusing;
     private long repetitions;
 
-    Refusals(Received received, ReplicaCounters counters) {
+    RefusalBackoff(Received received, ReplicaCounters counters) {
         this.received = received;
         this.counters = counters;
     }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A field of another kind cannot be copied, as its content would count twice. Its note lists only the name under which it is.
  */
-final class Copies {
+final class MirroredRegister {
     private static final String NOTE = "#copy:";
 
-    private Copies() {}
+    private MirroredRegister() {}
 
     /** Returns the name of the register that notes that another one is a copy. */
     static String noteOf(String name) {

@@ -29,7 +29,7 @@ import org.crdt4j.spaces.sync.SyncReason;
  * @param named the events that the server has named as the cause; perhaps none
  * @param answer the messages of the answer
  */
-record Refusals(
+record RefusedPart(
         Track track,
         Phase.Uploading upload,
         VersionVector lastEvents,
@@ -137,7 +137,7 @@ record Refusals(
 
     /** Holds back some waiting entries, which may be none, and moves all others ahead of what is held back. */
     static Outcome holdBack(Backlog backlog, List<Entry> entries, SyncReason reason) {
-        List<Entry> content = entries.stream().filter(Refusals::isInitial).toList();
+        List<Entry> content = entries.stream().filter(RefusedPart::isInitial).toList();
         if (!content.isEmpty()) {
             content.forEach(entry -> backlog.track.heldBack.refused(backlog.track, entry, reason));
             return Outcome.TAKEN;
@@ -199,7 +199,7 @@ record Refusals(
             index.endingIn(each.events()).forEach(entry -> refused.put(entry, why));
         }
         Set<String> initialised = new HashSet<>();
-        refused.keySet().stream().filter(Refusals::isInitial).forEach(entry -> initialised.addAll(entry.objects()));
+        refused.keySet().stream().filter(RefusedPart::isInitial).forEach(entry -> initialised.addAll(entry.objects()));
         Map<Entry, SyncReason> own = new LinkedHashMap<>();
         refused.forEach((entry, why) -> {
             if (backlog.isOwn(entry) && Collections.disjoint(entry.objects(), initialised)) {
@@ -237,7 +237,7 @@ record Refusals(
                         && (backlog.hasNoContent() || !backlog.waiting.isEmpty()))) {
             return Outcome.NOT_IN_THE_WAY;
         }
-        entries.removeIf(Refusals::isInitial);
+        entries.removeIf(RefusedPart::isInitial);
         return setAside(
                 backlog, entries.stream().collect(Collectors.toMap(entry -> entry, entry -> reasonOf(named.get(0)))));
     }

@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 import org.crdt4j.error.IncompatibleTypeException;
 
 /** The exceptions for well-formed values that cannot be used here. */
-final class Refusals {
+final class UnusableValues {
 
     private static final int MAX_CLASSES = 8;
     private static final int MAX_LETTERS = 60;
 
-    private Refusals() {}
+    private UnusableValues() {}
 
     /** Creates the exception for a class id that is not registered. */
     static IncompatibleTypeException unregistered(String kind, long id, Collection<KnownClass> registered) {

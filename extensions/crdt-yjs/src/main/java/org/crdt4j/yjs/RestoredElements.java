@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Tracks the copies of deleted elements that undo has restored: Yjs cannot restore an element, so it is written again. */
-final class Copies {
+final class RestoredElements {
 
     private final Map<ClientItems, TreeMap<Integer, Copy>> all = new HashMap<>();
 
