@@ -73,7 +73,7 @@ final class CodeCompletionTest {
                         "SerializableObject.jsonValue",
                         "CausalCrdt.compact",
                         "Crdt.compact",
-                        "Mergeable.identityCount")),
+                        "Mergeable.replicaIdCount")),
                 internalMethods(core, type -> type.isAssignableTo(CausalCrdt.class)),
                 "Make the others protected, and call them through CausalInternals");
     }

@@ -260,7 +260,7 @@ public final class CausalContext implements DotCover, Serializable {
     /**
      * Returns the replicas that have a dot in this context.
      *
-     * @return their identities, ascending
+     * @return their replica IDs, ascending
      */
     public List<ReplicaId> origins() {
         return List.of(origins);

@@ -38,7 +38,7 @@ public final class DeviceEdit {
      *
      * @param events the numbers of its transaction
      * @param context the context of its delta
-     * @param isDefault tells the identities of initial content
+     * @param isDefault tells the replica IDs of initial content
      * @param heldBack the events of the edits that are held back
      * @param unseen the events of other users that the states of the edit lack, because it was made on other initial content
      * @param known returns the present names of some dots, as far as the present state has or has had their content
@@ -92,7 +92,7 @@ public final class DeviceEdit {
         return purpose;
     }
 
-    /** Returns the identity under which the edit is issued. */
+    /** Returns the replica ID under which the edit is issued. */
     public ReplicaId author() {
         return author;
     }
@@ -117,7 +117,7 @@ public final class DeviceEdit {
         return result;
     }
 
-    /** Returns whether an identity has initial content, while the device exchanges its own for that of the server. */
+    /** Returns whether a replica ID has initial content, while the device exchanges its own for that of the server. */
     public boolean isDefault(ReplicaId origin) {
         return isOnOtherDefaults() && source.isDefault.test(origin);
     }

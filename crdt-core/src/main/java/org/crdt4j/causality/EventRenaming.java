@@ -8,11 +8,11 @@ import org.crdt4j.error.CorruptDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the later events of a replica to another identity. They keep their numbers, and every object keeps its value. Each store does its part
+ * Moves the later events of a replica to another replica ID. They keep their numbers, and every object keeps its value. Each store does its part
  * in {@link Reissuable#renamedBy}.
  *
  * @param first the first event that moves
- * @param next the new identity
+ * @param next the new replica ID
  * @param includesTexts whether the elements of sets are texts of the library, whose words may be versions
  */
 @InternalApi
@@ -61,7 +61,7 @@ public record EventRenaming(Dot first, ReplicaId next, boolean includesTexts) {
         });
     }
 
-    /** Returns whether an event gets the new identity. */
+    /** Returns whether an event gets the new replica ID. */
     public boolean moves(ReplicaId origin, long event) {
         return event >= first.counter() && origin.equals(first.replica());
     }
@@ -78,7 +78,7 @@ public record EventRenaming(Dot first, ReplicaId next, boolean includesTexts) {
                 : element;
     }
 
-    /* A version still covers the same events, of which some now have the other identity. */
+    /* A version still covers the same events, of which some now have the other replica ID. */
     private String word(String word) {
         try {
             VersionVector version = VersionVector.parse(word);

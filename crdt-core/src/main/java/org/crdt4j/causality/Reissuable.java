@@ -27,7 +27,7 @@ public interface Reissuable<S> {
     S reissued(EditStates<S> at, DeviceEdit edit);
 
     /**
-     * Returns this content with the same value, in which the later events of a replica have another identity.
+     * Returns this content with the same value, in which the later events of a replica have another replica ID.
      *
      * @param before the content before the first of these events, null if that is unknown
      * @throws EventRenaming.Unsupported if that is not possible

@@ -11,10 +11,10 @@ import org.crdt4j.serial.SerialForm;
 import org.crdt4j.serial.VersionedCrdtSerializer;
 
 /**
- * The identity of a replica: 64 random bits, and an incarnation that increases whenever the replica may have lost events.
+ * The ID of a replica: 64 random bits, and an incarnation that increases whenever the replica may have lost events.
  *
- * <p>Two replicas must never share an identity, and an identity must never be reused after its state was lost: the next {@linkplain
- * #nextIncarnation() incarnation} is a new identity. A readable name is kept separately and is never part of the identity. Identities are
+ * <p>Two replicas must never share an ID, and an ID must never be reused after its state was lost: the next {@linkplain
+ * #nextIncarnation() incarnation} is a new replica ID. A readable name is kept separately and is never part of the ID. IDs are
  * ordered by id (unsigned), then by incarnation; the order only breaks ties.
  *
  * @param id the random part
@@ -35,19 +35,19 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
      * Returns the first incarnation of an id.
      *
      * @param id the random part
-     * @return the identity
+     * @return the replica ID
      */
     public static ReplicaId of(long id) {
         return new ReplicaId(id, 0);
     }
 
-    /** Returns a new identity from a cryptographically secure random generator. */
+    /** Returns a new replica ID from a cryptographically secure random generator. */
     public static ReplicaId random() {
         return of(new SecureRandom().nextLong());
     }
 
     /**
-     * Returns an identity from a given random generator, for tests and simulations.
+     * Returns a replica ID from a given random generator, for tests and simulations.
      *
      * @param random the generator
      */
@@ -56,7 +56,7 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
     }
 
     /**
-     * Returns the identity that this replica has to take after it may have lost state.
+     * Returns the replica ID that this replica has to take after it may have lost state.
      *
      * @return the same id with the next incarnation
      */
@@ -93,7 +93,7 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
         return SerialForm.of(this);
     }
 
-    /** Returns whether this is one of the identities of initial content, whose incarnations are from 2^28 to 2^29 - 1. */
+    /** Returns whether this is one of the replica IDs of initial content, whose incarnations are from 2^28 to 2^29 - 1. */
     @InternalApi
     public boolean belongsToInitialContent() {
         return incarnation >> 28 == 1;

@@ -187,7 +187,7 @@ public final class VersionVector implements DotCover, Serializable {
     /**
      * Returns the replicas that have an entry.
      *
-     * @return their identities, ascending
+     * @return their replica IDs, ascending
      */
     public List<ReplicaId> origins() {
         return IntStream.range(0, entries.size()).mapToObj(entries::key).toList();

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Set<String> items = carts.read(both).value();
  * }</pre>
  *
- * <p>The bytes of a row hold a random identity for this object at this <b>place</b>, which is the database or job that writes. So a row does
- * not grow with each request, and it can be merged with the rows of other places. Bytes from another place get a new identity here. <b>A merge can lose
+ * <p>The bytes of a row hold a random replica ID for this object at this <b>place</b>, which is the database or job that writes. So a row does
+ * not grow with each request, and it can be merged with the rows of other places. Bytes from another place get a new replica ID here. <b>A merge can lose
  * changes unless these conditions hold:</b>
  *
  * <ul>
@@ -79,10 +79,10 @@ public final class Column<T extends Crdt<?, ?>> {
         if (writer == null) {
             writer = new Row.Writer(place, ReplicaContext.forOneObject().replica());
         }
-        T object = open(stored, writer.identity());
+        T object = open(stored, writer.replicaId());
         change.accept(object);
         Delta<?> state = object.state();
-        /* An application may put the same empty bytes into many rows, so they have no identity yet. */
+        /* An application may put the same empty bytes into many rows, so they have no replica ID yet. */
         return codec.encodeRow(type, state, state.isBottom() ? null : writer, stored.isFromSave(), stored.classes());
     }
 
@@ -101,9 +101,9 @@ public final class Column<T extends Crdt<?, ?>> {
      * <p>If the other bytes have changes that this row has made and no longer has, the log warns once for each place and type. The merge
      * brings them back, unless the row has used their numbers again.
      *
-     * @param row the row that is being written, which keeps its identity
+     * @param row the row that is being written, which keeps its replica ID
      * @param other another row of any place, or the bytes of {@link Codec#save}, {@link Codec#saveSince} or an encoded delta
-     * @throws org.crdt4j.error.DuplicateReplicaException if the two are found to have different changes under one identity; {@link
+     * @throws org.crdt4j.error.DuplicateReplicaException if the two are found to have different changes under one replica ID; {@link
      *     org.crdt4j.crdt.Mergeable#merge} says when that can be seen
      */
     @CheckReturnValue
@@ -118,7 +118,7 @@ public final class Column<T extends Crdt<?, ?>> {
         Row.Writer writer = mine.writerAt(place);
         if (writer != null
                 && !writer.equals(theirs.writer())
-                && LostCommits.areIn(arriving, object, writer.identity())) {
+                && LostCommits.areIn(arriving, object, writer.replicaId())) {
             LostCommits.warnOnce(placeName, type.name());
         }
         StandaloneMerge.join(object, arriving);
@@ -131,7 +131,7 @@ public final class Column<T extends Crdt<?, ?>> {
     }
 
     /**
-     * Returns the bytes for further rows with the same content. Each of these gets its own identity with its first update. They share
+     * Returns the bytes for further rows with the same content. Each of these gets its own replica ID with its first update. They share
      * their history with the original, as a fork does: a later merge counts that history once, and applies the removals of both.
      */
     @CheckReturnValue
@@ -141,16 +141,16 @@ public final class Column<T extends Crdt<?, ?>> {
     }
 
     /**
-     * Returns the identity of a row at the place that wrote it, to which a {@code BoundedCounter} can transfer rights.
+     * Returns the replica ID of a row at the place that wrote it, to which a {@code BoundedCounter} can transfer rights.
      *
-     * @return the identity; empty until {@link #update} has returned the row with some content
+     * @return the replica ID; empty until {@link #update} has returned the row with some content
      */
     public Optional<ReplicaId> identityOf(byte @Nullable [] row) {
-        return Optional.ofNullable(parse(row).writer()).map(Row.Writer::identity);
+        return Optional.ofNullable(parse(row).writer()).map(Row.Writer::replicaId);
     }
 
-    private T open(Row row, @Nullable ReplicaId identity) {
-        return codec.load(type, row, identity);
+    private T open(Row row, @Nullable ReplicaId replicaId) {
+        return codec.load(type, row, replicaId);
     }
 
     private Row parse(byte @Nullable [] row) {

@@ -12,7 +12,7 @@ package org.crdt4j.codec;
  * @param maxMessageBytes the size of a message in bytes, 64 MiB by default
  * @param maxValueBytes the encoded size in bytes of one application value, for instance an element or a key, 1 MiB by default
  * @param maxDepth the nesting depth of a value: lists in lists, records in records; 32 by default
- * @param maxReplicas the number of replica identities in one message, 2,000,000 by default
+ * @param maxReplicas the number of replica IDs in one message, 2,000,000 by default
  * @param maxItems the total number of entries, dots, intervals and elements of collections, 2,000,000 by default
  */
 public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int maxReplicas, int maxItems) {
@@ -67,7 +67,7 @@ public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int m
     /**
      * Returns these limits with another maximum number of replicas.
      *
-     * @param replicas the maximum number of replica identities in a message
+     * @param replicas the maximum number of replica IDs in a message
      * @return the changed limits
      */
     public Limits withMaxReplicas(int replicas) {

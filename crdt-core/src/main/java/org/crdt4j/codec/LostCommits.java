@@ -13,7 +13,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.platform.Logger;
 
-/** Notices that a row lacks changes of its own identity. It only warns, since an exception would stop the merges that repair such rows. */
+/** Notices that a row lacks changes of its own replica ID. It only warns, since an exception would stop the merges that repair such rows. */
 final class LostCommits {
 
     /* The set is static because an application may create a Column for each request. */
@@ -21,14 +21,14 @@ final class LostCommits {
 
     private LostCommits() {}
 
-    /** Returns whether a state or delta has more changes of a row's identity than the object of that row. */
+    /** Returns whether a state or delta has more changes of a row's replica ID than the object of that row. */
     @SuppressWarnings("unchecked") // both have the type of the column
-    static boolean areIn(Delta<?> arriving, Crdt<?, ?> object, ReplicaId identity) {
+    static boolean areIn(Delta<?> arriving, Crdt<?, ?> object, ReplicaId replicaId) {
         if (arriving instanceof Causal<?> causal && object instanceof CausalCrdt<?, ?>) {
-            return causal.context().max(identity) > CausalParts.seenBy(object).max(identity);
+            return causal.context().max(replicaId) > CausalParts.seenBy(object).max(replicaId);
         }
         return arriving instanceof RunningTotals<?> totals
-                && ((RunningTotals<Object>) totals).hasChangeBy(identity, object.state());
+                && ((RunningTotals<Object>) totals).hasChangeBy(replicaId, object.state());
     }
 
     static void warnOnce(String place, String type) {

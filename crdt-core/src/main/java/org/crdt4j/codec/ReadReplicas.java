@@ -3,7 +3,7 @@ package org.crdt4j.codec;
 
 import java.util.Arrays;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.SharedIdentities;
+import org.crdt4j.causality.SharedReplicaIds;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.internal.Numbering;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ final class ReadReplicas {
 
     /** Gives a replica the next index, or refuses it if it already has one. */
     void define(long id, int incarnation) {
-        ReplicaId replica = SharedIdentities.of(id, incarnation, size);
+        ReplicaId replica = SharedReplicaIds.of(id, incarnation, size);
         if (size == 0) {
             first = replica;
         } else {

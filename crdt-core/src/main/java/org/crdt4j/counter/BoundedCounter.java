@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Request rights from the {@linkplain #richest() richest} peer before your own run out. Transferred rights can be used once the transfer
  * has arrived. The rights of a replica that has left permanently can be {@linkplain #reclaim reclaimed}. A replica
- * that has lost its state must not continue under its old identity.
+ * that has lost its state must not continue under its old replica ID.
  *
  * <p>Deltas may arrive in any order, late and repeatedly; a lost delta is superseded by any later one of the same kind. If a decrement
  * arrives before the increment or transfer that it relies on, the value shows 0 until that has arrived. The state has one number for each
@@ -70,15 +70,15 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         this(ReplicaContext.forOneObject());
     }
 
-    /** Creates a counter at 0, without rights. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
-    public BoundedCounter(ReplicaId identity) {
-        this(ReplicaContext.forOneObject(identity));
+    /** Creates a counter at 0, without rights. It writes under the given replica ID, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public BoundedCounter(ReplicaId replicaId) {
+        this(ReplicaContext.forOneObject(replicaId));
     }
 
     /**
      * Creates a counter at 0, without rights.
      *
-     * @param replicaContext the identity, clock and context of its replica
+     * @param replicaContext the replica ID, clock and context of its replica
      */
     public BoundedCounter(ReplicaContext replicaContext) {
         super(Rights.none());
@@ -103,8 +103,8 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
 
     @InternalApi
     @Override
-    public int identityCount() {
-        return state().identityCount();
+    public int replicaIdCount() {
+        return state().replicaIdCount();
     }
 
     /**
@@ -250,7 +250,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     /**
      * Gives an heir the rights of a replica that is gone, as far as they are known here. The value stays the same.
      *
-     * <p>Concurrent reclaims count once. If they name different heirs, the smallest identity keeps the rights. If another heir or the gone
+     * <p>Concurrent reclaims count once. If they name different heirs, the smallest replica ID keeps the rights. If another heir or the gone
      * replica has used them too, that is an {@linkplain #overdrafts overdraft}.
      *
      * @return the delta, empty if that replica has no rights
@@ -268,8 +268,8 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     }
 
     /**
-     * Transfers the rights of an unused identity to this replica, which must own that identity. It is no reclaim, because a successor uses the
-     * identity again: each of its decrements that overtook a transfer would then look like an overdraft. The delta is the whole state, so
+     * Transfers the rights of an unused replica ID to this replica, which must own that replica ID. It is no reclaim, because a successor uses the
+     * replica ID again: each of its decrements that overtook a transfer would then look like an overdraft. The delta is the whole state, so
      * that the successor also gets the transfers that this one relies on.
      */
     @InternalApi

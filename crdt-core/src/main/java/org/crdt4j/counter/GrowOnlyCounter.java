@@ -54,15 +54,15 @@ public final class GrowOnlyCounter extends TotalsCounter<Tally>
     /**
      * Creates a counter at 0.
      *
-     * @param replicaContext the identity, clock and context of its replica
+     * @param replicaContext the replica ID, clock and context of its replica
      */
     public GrowOnlyCounter(ReplicaContext replicaContext) {
         this(replicaContext.replica());
     }
 
-    /** Creates a counter at 0. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
-    public GrowOnlyCounter(ReplicaId identity) {
-        super(identity);
+    /** Creates a counter at 0. It writes under the given replica ID, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public GrowOnlyCounter(ReplicaId replicaId) {
+        super(replicaId);
     }
 
     /** Returns the type descriptor. */
@@ -82,7 +82,7 @@ public final class GrowOnlyCounter extends TotalsCounter<Tally>
 
     @InternalApi
     @Override
-    public int identityCount() {
+    public int replicaIdCount() {
         return writers();
     }
 

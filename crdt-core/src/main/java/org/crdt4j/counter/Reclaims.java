@@ -11,7 +11,7 @@ import org.crdt4j.causality.ReplicaId;
 /** Takes the rights of replicas that are gone, and computes who may use what when that has collided with other changes. */
 final class Reclaims {
 
-    /* A reclaim is two ordinary transfers, so every release can store and add them up: from the gone replica to its estate, an identity that
+    /* A reclaim is two ordinary transfers, so every release can store and add them up: from the gone replica to its estate, a replica ID that
      * is derived from its own, and from the estate to an heir. Concurrent reclaims raise the same first number, whose join is the maximum,
      * so the rights leave the gone replica once. If they name different heirs, the estate has given more than it got, and the excess is
      * void, beginning with the greatest heir. If the gone replica has used rights that were reclaimed, its balance is negative. That is its

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class Rights implements Delta<Rights>, RunningTotals<Rights>, Serializable {
 
     /* given = R[from][to]: the total that `from` has transferred to `to`; if both are the same, the total that it has created by
-     * increments. used = U[i]: the total decrements of i. Only the owner of the identity `from` raises R[from][..] and U[from], except in
+     * increments. used = U[i]: the total decrements of i. Only the owner of the replica ID `from` raises R[from][..] and U[from], except in
      * Reclaims. No number is 0. */
 
     private static final Rights NONE = new Rights(SortedTree.empty(), SortedTree.empty(), null);
@@ -246,16 +246,16 @@ public final class Rights implements Delta<Rights>, RunningTotals<Rights>, Seria
     }
 
     /** Returns the number of replicas that have or had rights. */
-    int identityCount() {
+    int replicaIdCount() {
         return sums().balances.size();
     }
 
     /**
-     * Returns this state with a replica's changes since an earlier state under another identity. The old identity transfers to the new one the
+     * Returns this state with a replica's changes since an earlier state under another replica ID. The old replica ID transfers to the new one the
      * rights that these changes have used.
      *
      * @param before the earlier state
-     * @param next its new identity, which does not occur here
+     * @param next its new replica ID, which does not occur here
      * @return a state with the same value
      */
     @Override

@@ -27,7 +27,7 @@ public interface RunningTotals<S> extends Reissuable<S> {
         return raisedBeyond(state).contains(author);
     }
 
-    /** Returns a state with the same value, in which what a replica has counted since an earlier state has another identity. */
+    /** Returns a state with the same value, in which what a replica has counted since an earlier state has another replica ID. */
     S renamed(S before, ReplicaId old, ReplicaId next);
 
     @Override

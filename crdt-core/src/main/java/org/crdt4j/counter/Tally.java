@@ -109,7 +109,7 @@ public final class Tally implements Delta<Tally>, RunningTotals<Tally>, Serializ
     /**
      * Returns the replicas that have a number.
      *
-     * @return their identities, ascending
+     * @return their replica IDs, ascending
      */
     public List<ReplicaId> replicas() {
         return IntStream.range(0, counts().size())
@@ -145,9 +145,9 @@ public final class Tally implements Delta<Tally>, RunningTotals<Tally>, Serializ
     }
 
     /**
-     * Returns this tally with what a replica has counted since an earlier one under another identity.
+     * Returns this tally with what a replica has counted since an earlier one under another replica ID.
      *
-     * @param next its new identity, which does not occur here
+     * @param next its new replica ID, which does not occur here
      * @return a tally with the same sum
      */
     @Override

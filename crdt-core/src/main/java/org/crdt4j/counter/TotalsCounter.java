@@ -28,8 +28,8 @@ public abstract sealed class TotalsCounter<D extends Delta<D>> extends DotlessCr
     private long down;
     private @Nullable OwnCounts counts;
 
-    TotalsCounter(ReplicaId identity) {
-        replica = Objects.requireNonNull(identity, "identity");
+    TotalsCounter(ReplicaId replicaId) {
+        replica = Objects.requireNonNull(replicaId, "replicaId");
     }
 
     /** Returns 2 if the counter has decrements, and otherwise 1. */

@@ -20,7 +20,7 @@ public interface CrdtType<T extends Crdt<D, C>, D extends Delta<D>, C> {
     /**
      * Creates an empty live object.
      *
-     * @param replicaContext the identity, clock and context of its replica
+     * @param replicaContext the replica ID, clock and context of its replica
      */
     T create(ReplicaContext replicaContext);
 

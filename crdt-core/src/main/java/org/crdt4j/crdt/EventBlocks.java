@@ -26,10 +26,10 @@ final class EventBlocks {
     /**
      * Takes consecutive numbers and returns the first.
      *
-     * @param highestSeen the highest number of its identity that the object has seen
+     * @param highestSeen the highest number of its replica ID that the object has seen
      */
     long take(long highestSeen, int count) {
-        if (highestSeen != lastUsed) { // the object has merged a copy with the same identity
+        if (highestSeen != lastUsed) { // the object has merged a copy with the same replica ID
             endOfBlock = 0;
             usedCount = 0;
         }

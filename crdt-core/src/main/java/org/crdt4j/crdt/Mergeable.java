@@ -64,8 +64,8 @@ public interface Mergeable<T extends Crdt<?, ?>> {
      * from now on. Otherwise a merge <b>loses changes</b>. So does a merge of different objects that use the same replica ID.
      * For stored objects, use {@code Codec.column}, which gives each its own.
      */
-    default T fork(ReplicaId identity) {
-        return StandaloneMerge.fork(this, Objects.requireNonNull(identity, "identity"));
+    default T fork(ReplicaId replicaId) {
+        return StandaloneMerge.fork(this, Objects.requireNonNull(replicaId, "replicaId"));
     }
 
     /**
@@ -81,7 +81,7 @@ public interface Mergeable<T extends Crdt<?, ?>> {
 
     /** Internal: returns the number of replica IDs in the state. */
     @InternalApi
-    default int identityCount() {
+    default int replicaIdCount() {
         return this instanceof CausalCrdt<?, ?> causal
                 ? causal.replicaContext().context().originCount()
                 : 0;

@@ -41,7 +41,7 @@ public final class Ownership {
     }
 
     /**
-     * Refuses an object that is a part of another one or of a replica. Its owner would not pass a merge on. It also shares its identity and
+     * Refuses an object that is a part of another one or of a replica. Its owner would not pass a merge on. It also shares its replica ID and
      * its history with the other parts, so their copies would erase each other.
      */
     public static void checkStandalone(Object object) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class StandaloneContext implements ReplicaContext {
 
     /* This class has no serial form. Its annotations make Kryo refuse an object of the application's own type, instead of copying its
-     * identity. */
+     * replica ID. */
 
     /* One clock serves the process, so of two writes in one millisecond the later one wins, also in different copies. */
     private static final HybridClock SYSTEM_CLOCK = new HybridClock(Clock.systemUTC());
@@ -31,7 +31,7 @@ final class StandaloneContext implements ReplicaContext {
     private final HybridClock clock;
     private final LongSupplier ticker;
 
-    /* A random identity is drawn on first use, since many copies are only read or merged. */
+    /* A random replica ID is drawn on first use, since many copies are only read or merged. */
     private @Nullable ReplicaId replica;
 
     private final boolean isNamed;
@@ -40,7 +40,7 @@ final class StandaloneContext implements ReplicaContext {
     /* The source of event numbers in a SharedContext, or null if this object numbers its events alone. */
     private final @Nullable EventBlocks blocks;
 
-    /** Creates a context with the system clock, and with a random identity if none is given. */
+    /** Creates a context with the system clock, and with a random replica ID if none is given. */
     StandaloneContext(@Nullable ReplicaId replica) {
         this(replica, SYSTEM_CLOCK, SYSTEM_TICKER, null);
     }
@@ -70,9 +70,9 @@ final class StandaloneContext implements ReplicaContext {
                 : null;
     }
 
-    /** Returns the identity if it was given, and null if it is a random one of this object. */
+    /** Returns the replica ID if it was given, and null if it is a random one of this object. */
     @Nullable
-    ReplicaId namedIdentity() {
+    ReplicaId namedReplicaId() {
         return isNamed ? replica : null;
     }
 
@@ -92,7 +92,7 @@ final class StandaloneContext implements ReplicaContext {
         return changes;
     }
 
-    /** Returns a context that has seen nothing, and shares the identity, the clocks and the event numbers with this one. */
+    /** Returns a context that has seen nothing, and shares the replica ID, the clocks and the event numbers with this one. */
     StandaloneContext sibling() {
         return new StandaloneContext(replica, clock, ticker, blocks == null ? null : blocks.sibling());
     }
@@ -100,7 +100,7 @@ final class StandaloneContext implements ReplicaContext {
     @Override
     public ReplicaId replica() {
         if (replica == null) {
-            replica = Identities.next();
+            replica = RandomReplicaIds.next();
         }
         return replica;
     }
@@ -143,7 +143,7 @@ final class StandaloneContext implements ReplicaContext {
 
     /* A secure generator takes longer than loading a small object, so it only provides the start of a sequence. The monotonic clock
      * separates processes that were restored from one snapshot of their memory. */
-    private static final class Identities {
+    private static final class RandomReplicaIds {
 
         private static final AtomicLong SEQUENCE =
                 new AtomicLong(ReplicaId.random().id());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public final class StandaloneMerge {
 
-    private static final int MANY_IDENTITIES = 1_000;
+    private static final int MANY_REPLICA_IDS = 1_000;
 
     /* The warning is given once for each class, since the usual cause creates a new object for each request. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
@@ -36,14 +36,14 @@ public final class StandaloneMerge {
         }
         Ownership.checkStandalone(other);
         Delta<?> state = other.state();
-        Clashes.checkMerge(Ownership.self(target), state, Clashes.namedIdentityOf(other));
+        Clashes.checkMerge(Ownership.self(target), state, Clashes.namedReplicaIdOf(other));
         joinCopy(Ownership.self(target), other, state);
         return Ownership.self(target);
     }
 
-    static <T extends Crdt<?, ?>> T fork(Mergeable<T> original, @Nullable ReplicaId identity) {
+    static <T extends Crdt<?, ?>> T fork(Mergeable<T> original, @Nullable ReplicaId replicaId) {
         Delta<?> state = Ownership.self(original).state();
-        T copy = original.crdtType().create(StandaloneContext.forCopyOf(original, identity));
+        T copy = original.crdtType().create(StandaloneContext.forCopyOf(original, replicaId));
         joinCopy(copy, Ownership.self(original), state);
         return copy;
     }
@@ -62,11 +62,11 @@ public final class StandaloneMerge {
         }
     }
 
-    /** Creates an empty object with the histories of a codec, and with a random identity if none is given. */
+    /** Creates an empty object with the histories of a codec, and with a random replica ID if none is given. */
     @SuppressWarnings("exports") // only this library calls it
     public static <T extends Crdt<?, ?>> T create(
-            CrdtType<T, ?, ?> type, @Nullable ReplicaId identity, DeclaredChanges changes) {
-        StandaloneContext context = new StandaloneContext(identity);
+            CrdtType<T, ?, ?> type, @Nullable ReplicaId replicaId, DeclaredChanges changes) {
+        StandaloneContext context = new StandaloneContext(replicaId);
         context.adopt(changes);
         return type.create(context);
     }
@@ -105,18 +105,18 @@ public final class StandaloneMerge {
     public static <D extends Delta<D>> boolean join(Crdt<D, ?> object, Delta<?> delta) {
         boolean grew = object.join((D) delta);
         if (object instanceof Mergeable<?> copy) {
-            warnOfManyIdentities(copy);
+            warnOfManyReplicaIds(copy);
         }
         return grew;
     }
 
-    private static void warnOfManyIdentities(Mergeable<?> object) {
-        int count = object.identityCount();
-        if (count >= MANY_IDENTITIES && WARNED.add(object.getClass().getName())) {
+    private static void warnOfManyReplicaIds(Mergeable<?> object) {
+        int count = object.replicaIdCount();
+        if (count >= MANY_REPLICA_IDS && WARNED.add(object.getClass().getName())) {
             Logger.named(Mergeable.class.getName())
                     .log(
                             Logger.Level.WARNING,
-                            "An object of type " + object.crdtType().name() + " has collected " + count + " identities."
+                            "An object of type " + object.crdtType().name() + " has collected " + count + " replica IDs."
                                     + " Each loaded, forked or deserialized copy that makes a change adds one."
                                     + " Keep a stored object with codec.column(type, place), whose rows do not grow."
                                     + " In a job, add many records to one object, as aggregateByKey does,"

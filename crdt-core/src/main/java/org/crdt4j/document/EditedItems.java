@@ -20,7 +20,7 @@ public final class EditedItems {
     private final Supplier<ReplicaContext> contexts;
     private final ReplicaContext writer;
 
-    /** Creates an instance for one object. The supplier returns new contexts of an identity that has no events. */
+    /** Creates an instance for one object. The supplier returns new contexts of a replica ID that has no events. */
     public EditedItems(Supplier<ReplicaContext> contexts) {
         this.contexts = contexts;
         writer = contexts.get();

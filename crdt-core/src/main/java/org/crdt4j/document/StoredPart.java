@@ -63,7 +63,7 @@ record StoredPart(
     }
 
     /** Returns a key for a hash table, which stands for this element in its set or its map. */
-    Object identity() {
+    Object replicaId() {
         return Contents.keyOf(key == null ? shown : key.shown);
     }
 

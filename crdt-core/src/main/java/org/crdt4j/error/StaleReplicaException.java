@@ -2,7 +2,7 @@
 package org.crdt4j.error;
 
 /**
- * Thrown if a retired replica has returned, which has to take a new identity. A tree or another operation-based object
+ * Thrown if a retired replica has returned, which has to take a new replica ID. A tree or another operation-based object
  * also throws it if it was compacted too early, and so cannot apply an operation, a state or an event of a log.
  */
 public final class StaleReplicaException extends CrdtException {

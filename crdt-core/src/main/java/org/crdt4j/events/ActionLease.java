@@ -36,7 +36,7 @@ record ActionLease(long term, long holder, @Nullable Instant noticed, Map<Long, 
                     (Long) stored.get(1), (Long) stored.get(2), (Instant) stored.get(3), (Map<Long, Instant>)
                             stored.get(4)));
 
-    /* Without a limit, a process that often restarts under a new identity would always be last in line. */
+    /* Without a limit, a process that often restarts under a new replica ID would always be last in line. */
     private static final int MAX_TIMEOUTS = 3;
 
     ActionLease nextTerm(long replica) {

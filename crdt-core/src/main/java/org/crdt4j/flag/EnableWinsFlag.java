@@ -50,15 +50,15 @@ public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean
         this(ReplicaContext.forOneObject());
     }
 
-    /** Creates a flag that is off. It writes under the given identity, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
-    public EnableWinsFlag(ReplicaId identity) {
-        this(ReplicaContext.forOneObject(identity));
+    /** Creates a flag that is off. It writes under the given replica ID, for which {@link Mergeable#fork(ReplicaId)} has the conditions. */
+    public EnableWinsFlag(ReplicaId replicaId) {
+        this(ReplicaContext.forOneObject(replicaId));
     }
 
     /**
      * Creates a flag that is off.
      *
-     * @param replicaContext the identity, clock and context of its replica
+     * @param replicaContext the replica ID, clock and context of its replica
      */
     public EnableWinsFlag(ReplicaContext replicaContext) {
         this(replicaContext, DotSet.empty());

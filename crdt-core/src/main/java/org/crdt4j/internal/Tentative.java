@@ -10,7 +10,7 @@ public interface Tentative {
     /** Registers an action that runs if the changes made so far are discarded. The latest action runs first. */
     void onRollback(Runnable action);
 
-    /** Returns how often a repair has moved events of this replica to a new identity. Their dots then stand for other changes. */
+    /** Returns how often a repair has moved events of this replica to a new replica ID. Their dots then stand for other changes. */
     default int moves() {
         return 0;
     }

@@ -107,6 +107,6 @@ final class ArrivalCheck<O> {
     static DuplicateReplicaException namedTwice(Dot dot) {
         return new DuplicateReplicaException(
                 "two operations are named " + dot
-                        + ": two replicas use one identity, or one was restored from an old backup; it needs its next incarnation");
+                        + ": two replicas use one replica ID, or one was restored from an old backup; it needs its next incarnation");
     }
 }

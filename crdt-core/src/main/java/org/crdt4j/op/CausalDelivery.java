@@ -63,7 +63,7 @@ public final class CausalDelivery<O> {
     /**
      * Creates the delivery of a new replica, with the default limits.
      *
-     * @param replica its identity
+     * @param replica its replica ID
      * @param clock the clock for its operations
      */
     public CausalDelivery(ReplicaId replica, HybridClock clock) {
@@ -121,7 +121,7 @@ public final class CausalDelivery<O> {
         }
     }
 
-    /** Returns the identity of the replica. */
+    /** Returns the ID of the replica. */
     public ReplicaId replica() {
         return self.id;
     }
@@ -174,8 +174,8 @@ public final class CausalDelivery<O> {
      * @return whether it was accepted; false if it had been accepted before
      * @throws LimitExceededException if there is no room for it to wait, if it is too far ahead of the delivered operations, or if its time
      * is too far in the future; it can be received again later
-     * @throws DuplicateReplicaException if it shows that another replica uses this replica's identity, or that an identity was used twice. If
-     *     the identity is that of this replica, {@link #tag} refuses operations from then on
+     * @throws DuplicateReplicaException if it shows that another replica uses this replica's ID, or that a replica ID was used twice. If
+     *     the replica ID is that of this replica, {@link #tag} refuses operations from then on
      * @throws org.crdt4j.error.CorruptDataException if its dependencies are invalid
      */
     public boolean receive(Tagged<O> operation) {
@@ -321,7 +321,7 @@ public final class CausalDelivery<O> {
         return isNew || pending() > before;
     }
 
-    /* continues from what this replica has saved, under the same identity or another one */
+    /* continues from what this replica has saved, under the same replica ID or another one */
     void replay(Saved<O> saved) {
         replay(saved.delivered(), saved.time());
         own.noteUsed(saved.dependencies().get(self.id));

@@ -43,7 +43,7 @@ public final class KeyedSums<K> implements Delta<KeyedSums<K>>, Serializable {
      */
     record Part<K>(long last, Map<K, BigInteger> sums) {
 
-        /* Different sums up to the same operation are either fragments of one part, or an identity was used twice. In the second case, the
+        /* Different sums up to the same operation are either fragments of one part, or a replica ID was used twice. In the second case, the
          * maximum at least gives the same result at all replicas. */
         Part<K> join(Part<K> other) {
             if (last != other.last || sums.equals(other.sums)) {

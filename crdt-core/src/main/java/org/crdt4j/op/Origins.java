@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Origins<O> {
 
     /* Each origin has an index, which waiting operations use to refer to it. A table with one slot for each hash value precedes the map and
-     * finds nearly all origins. If identities collide, even on purpose, they displace one another from the slots and are in the map. */
+     * finds nearly all origins. If replica IDs collide, even on purpose, they displace one another from the slots and are in the map. */
 
     private static final int FIRST_CAPACITY = 4;
 
@@ -52,7 +52,7 @@ final class Origins<O> {
         return (int) (mixed >>> 32) & places.length - 1;
     }
 
-    /* registers an origin returned by get since the last registration; there must be no other one with its identity */
+    /* registers an origin returned by get since the last registration; there must be no other one with its replica ID */
     Origin<O> register(Origin<O> origin) {
         if (origin.index < 0) {
             int index = known.size();

@@ -24,8 +24,8 @@ final class OwnNumbers {
     Dot next() {
         if (highestUsed > self.delivered) {
             throw new IllegalStateException("this replica has made " + new Dot(self.id, highestUsed)
-                    + " before it was restarted, or shares its identity with another one: replay its operations up to that, or"
-                    + " continue under a new identity, as OpReplica.restore does");
+                    + " before it was restarted, or shares its replica ID with another one: replay its operations up to that, or"
+                    + " continue under a new replica ID, as OpReplica.restore does");
         }
         return new Dot(self.id, Math.addExact(self.delivered, 1));
     }
@@ -48,7 +48,7 @@ final class OwnNumbers {
             noteUsed(counter);
             throw new DuplicateReplicaException("operation " + new Dot(self.id, counter)
                     + " is known elsewhere but not to its author: two replicas use this"
-                    + " identity, or it was restored from an old backup; take the next incarnation");
+                    + " replica ID, or it was restored from an old backup; take the next incarnation");
         }
     }
 

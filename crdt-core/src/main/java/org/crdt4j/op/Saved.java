@@ -24,7 +24,7 @@ import org.crdt4j.serial.VersionedCrdtSerializer;
  * The data of a {@link CausalDelivery} that has to be stored across a restart, together with the state of the object at the same moment.
  *
  * @param <O> the operations
- * @param replica the identity of the replica
+ * @param replica the ID of the replica
  * @param delivered the version of the delivered operations
  * @param dependencies the dependencies of this replica's next operation; an entry of the replica itself is a number that it has used and
  *     whose operation it lacks
@@ -57,7 +57,7 @@ public record Saved<O>(
      * Returns the initial data of a new replica.
      *
      * @param <O> the operations
-     * @param replica its identity
+     * @param replica its replica ID
      * @return data without delivered or pending operations
      */
     public static <O> Saved<O> of(ReplicaId replica) {

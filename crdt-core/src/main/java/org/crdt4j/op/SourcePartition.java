@@ -40,12 +40,12 @@ public record SourcePartition(String topic, int partition) implements Comparable
     }
 
     /**
-     * Returns the identity of the origin of its events, which is permanent and the same everywhere: the first 94 bits of the SHA-256 of the
+     * Returns the replica ID of the origin of its events, which is permanent and the same everywhere: the first 94 bits of the SHA-256 of the
      * partition (4 bytes, big-endian) and the topic's UTF-16 units (2 bytes each). 64 of them are the id, and 30 are the lower part of the
      * incarnation, which is at least 2^30.
      *
      * <p>A replica would have to lose its state a billion times to get such an incarnation, so a replica is never mistaken for a partition.
-     * Among a million partitions, the probability that any two have the same identity is about 3 in 10^17. Takes a microsecond.
+     * Among a million partitions, the probability that any two have the same replica ID is about 3 in 10^17. Takes a microsecond.
      */
     public ReplicaId origin() {
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * topic.length());
@@ -64,7 +64,7 @@ public record SourcePartition(String topic, int partition) implements Comparable
     }
 
     /**
-     * Returns whether an identity is that of a partition.
+     * Returns whether a replica ID is that of a partition.
      *
      * @param origin the origin of an operation
      * @return whether its incarnation is in the range reserved for partitions

@@ -48,7 +48,7 @@ public final class Sums implements Delta<Sums>, Serializable {
      */
     record Part(long last, BigInteger sum) {
 
-        /* Two sums up to the same operation exist only if an identity was used twice. The maximum at least gives the same result at all
+        /* Two sums up to the same operation exist only if a replica ID was used twice. The maximum at least gives the same result at all
          * replicas. */
         Part later(Part other) {
             if (last != other.last) {

@@ -7,7 +7,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 
 /**
- * An alarm: a peer has seen the same events as this replica but has different content. This indicates a fault, usually that an identity was
+ * An alarm: a peer has seen the same events as this replica but has different content. This indicates a fault, usually that a replica ID was
  * reused after its events were lost. The repair drops nothing: content that only one side has is reissued under new events, see
  * {@link Replica#onDivergence}. Changes may have been lost before the alarm.
  *

@@ -6,10 +6,10 @@ import org.crdt4j.causality.ReplicaId;
 
 /**
  * A local change, for code that writes all changes to a log, see {@link WiredParts#onLocalEvent}. It has several numbers if its mutators created
- * several dots. The next change starts with the next number. A gap means that the sink did not keep up or that the replica has a new identity;
+ * several dots. The next change starts with the next number. A gap means that the sink did not keep up or that the replica has a new replica ID;
  * {@link Replica#messagesSince} then has the missing changes.
  *
- * @param origin the identity under which it was made
+ * @param origin the replica ID under which it was made
  * @param first its first number
  * @param last its last number: the origin's entry in the version after the change
  * @param message the bytes for {@link Replica#receive} of other replicas

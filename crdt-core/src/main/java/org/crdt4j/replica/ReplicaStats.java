@@ -30,7 +30,7 @@ import org.crdt4j.replica.store.UnencodableObjects;
  * @param missingOperations those missing operations; if this does not return to 0, something is lost
  * @param waiting threads in {@link Replica#await}
  * @param linkedGroups groups of objects that were changed together and so are sent together; at most 65,536 are recorded
- * @param identities how often this replica has taken a new identity, because it was retired or another replica used the previous one
+ * @param identities how often this replica has taken a new replica ID, because it was retired or another replica used the previous one
  * @param behind for each origin, how many events this replica lacks compared with the latest version received from a peer; a number that
  * stays means that answers do not get through
  */

@@ -39,7 +39,7 @@ public interface SnapshotWriter extends AutoCloseable {
     void complete();
 
     /**
-     * Returns when the complete snapshot is durable, even if the process ends immediately. The replica calls this before it uses another identity; otherwise
+     * Returns when the complete snapshot is durable, even if the process ends immediately. The replica calls this before it uses another replica ID; otherwise
      * a storage may finish later, as long as it keeps the last snapshot and all records until then. Other threads may append in the meantime. Does nothing by
      * default.
      *

@@ -56,12 +56,12 @@ public final class KeyPlaces {
     /** Returns the places in the snapshot of a store. Takes O(n). */
     static KeyPlaces of(DotMap<String, DotFun<Item<Object>>> store) {
         Map<String, Spot> copies = new HashMap<>();
-        store.forEach((identity, writes) -> {
+        store.forEach((replicaId, writes) -> {
             Item<Object> item = Item.ofAny(writes);
-            if (item != null && isCopy(identity, item)) {
+            if (item != null && isCopy(replicaId, item)) {
                 copies.merge(
                         keyOf(item),
-                        new Spot(item.place().value(), identity),
+                        new Spot(item.place().value(), replicaId),
                         (one, other) -> one.compareTo(other) < 0 ? one : other);
             }
         });
@@ -72,8 +72,8 @@ public final class KeyPlaces {
         return Objects.toString(item.value().value());
     }
 
-    private static boolean isCopy(String identity, @Nullable Item<Object> item) {
-        return item != null && !identity.equals(keyOf(item));
+    private static boolean isCopy(String replicaId, @Nullable Item<Object> item) {
+        return item != null && !replicaId.equals(keyOf(item));
     }
 
     /** Returns the place of any key. */
@@ -100,9 +100,9 @@ public final class KeyPlaces {
     public KeyPlaces in(@Nullable KeyOrder other, Consumer<String> moved) {
         DotMap<String, DotFun<Item<Object>>> later = other == null ? DotMap.empty() : other.snapshot();
         boolean[] hasCopies = {hasCopies()};
-        store.forEachDifference(later, (identity, _, writes) -> {
-            hasCopies[0] |= isCopy(identity, Item.ofAny(writes));
-            moved.accept(identity);
+        store.forEachDifference(later, (replicaId, _, writes) -> {
+            hasCopies[0] |= isCopy(replicaId, Item.ofAny(writes));
+            moved.accept(replicaId);
         });
         KeyPlaces places = hasCopies[0] ? of(later) : new KeyPlaces(later, Map.of());
         copies.keySet().forEach(moved);

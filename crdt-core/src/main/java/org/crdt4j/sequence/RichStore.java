@@ -214,7 +214,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
         events.replace(other.marks);
         Map<String, DotFun<Stamped<Mark>>> moved = new HashMap<>();
         Set<Stamped<Mark>> shown =
-                new LinkedHashSet<>(); // if an identity was used twice, one name may stand for two marks
+                new LinkedHashSet<>(); // if a replica ID was used twice, one name may stand for two marks
         for (RichStore side : List.of(this, other)) {
             side.marks.forEach((key, writes) -> {
                 moved.put(key, DotFun.empty());

@@ -54,7 +54,7 @@ public sealed interface SequenceOperation {
     /**
      * Returns the author of the elements that a replica inserts.
      *
-     * @return the identity under which its elements are numbered
+     * @return the replica ID under which its elements are numbered
      */
     static ReplicaId author(ReplicaId replica) {
         return new ReplicaId(replica.id(), replica.incarnation() | APART);

@@ -12,7 +12,7 @@ import org.crdt4j.causality.RepairDots;
 /** Merges two sequences that should be equal but differ. */
 final class SequenceUnion {
 
-    /* If an identity was used twice, one name may stand for two things. */
+    /* If a replica ID was used twice, one name may stand for two things. */
     record Element(Dot name, Object unit) {}
 
     private SequenceUnion() {}

@@ -109,7 +109,7 @@ record Span(
         return length == 1 ? seen.add(origin, first) : seen.addInterval(origin, first, last());
     }
 
-    /** Adds these elements to a list; those of a replica from a number on, and such parents, get another identity. */
+    /** Adds these elements to a list; those of a replica from a number on, and such parents, get another replica ID. */
     void rename(Dot from, ReplicaId next, Content content, List<Span> renamed) {
         boolean isOfReplica = origin.equals(from.replica());
         if (isOfReplica && first < from.counter() && from.counter() <= last()) {

@@ -52,8 +52,8 @@ public final class CrdtSerializer extends Serializer<Object> {
     }
 
     /**
-     * Creates a Kryo that reads and writes identities, dots, times, versions, most operations and plain counters field by field, as any Kryo did with
-     * crdt4j 0.5.0. Configure it as you did then. A counter that it reads or copies keeps its identity. An observer is neither written nor copied.
+     * Creates a Kryo that reads and writes replica IDs, dots, times, versions, most operations and plain counters field by field, as any Kryo did with
+     * crdt4j 0.5.0. Configure it as you did then. A counter that it reads or copies keeps its replica ID. An observer is neither written nor copied.
      */
     public static Kryo newKryoWithFieldFormat() {
         return new FieldFormatKryo();

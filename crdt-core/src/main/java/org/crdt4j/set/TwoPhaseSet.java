@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If an element is added and removed concurrently, it is absent and stays absent; adding it again has no effect, see {@link #isRemoved}.
  * Removing an element that was never added excludes it permanently too. A clear removes the elements that its author has seen. So this set
- * suits elements that are created and deleted once, such as identities; otherwise use an {@code AddWinsSet}.
+ * suits elements that are created and deleted once, such as IDs; otherwise use an {@code AddWinsSet}.
  *
  * <p><b>The merge.</b> An element is first absent, then present, then removed. {@link #join(Phases)} gives each element the later of its
  * two phases.

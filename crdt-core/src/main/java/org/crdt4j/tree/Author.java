@@ -8,7 +8,7 @@ import org.crdt4j.crdt.PositionPath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replica for which a tree prepares operations, and the numbers that it has used. Paths with its identity keep the nodes that it inserts in
+ * The replica for which a tree prepares operations, and the numbers that it has used. Paths with its replica ID keep the nodes that it inserts in
  * a row together. The order is correct without it, since the dots of operations order equal paths.
  */
 final class Author {

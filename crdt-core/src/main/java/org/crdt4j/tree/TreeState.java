@@ -89,7 +89,7 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>>, Serializab
      * Returns the state on which some operations show their effect without the earlier ones. It has each node that they need at the top, with
      * no name. It is only for reading these operations alone.
      *
-     * @param author an identity that has no operations
+     * @param author a replica ID that has no operations
      */
     @InternalApi
     public static <N, V> TreeState<N, V> outlineFor(List<TreeOperation<N, V>> operations, ReplicaId author) {
@@ -202,7 +202,7 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>>, Serializab
 
     static DuplicateReplicaException twice(Dot dot) {
         return new DuplicateReplicaException("two operations are named " + dot
-                + ": two replicas use one identity, or one was restored from an old backup; it needs its next"
+                + ": two replicas use one replica ID, or one was restored from an old backup; it needs its next"
                 + " incarnation");
     }
 

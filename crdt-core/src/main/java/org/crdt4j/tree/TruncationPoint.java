@@ -32,7 +32,7 @@ record TruncationPoint(@Nullable Stamp last, VersionVector dots) {
         }
         if (!isBefore && isKnown) {
             throw new DuplicateReplicaException("operation " + stamp.dot() + " was made up to " + last
-                    + " and again at " + stamp.time() + ": two replicas use one identity");
+                    + " and again at " + stamp.time() + ": two replicas use one replica ID");
         }
         return isKnown;
     }

@@ -57,11 +57,11 @@ public class StoredReplica implements ReopeningLaw.Way {
 
     @Override
     public void reopen() {
-        ReplicaId identity = replica.id();
+        ReplicaId replicaId = replica.id();
         replica.close();
         replica = null; // the heap need not hold both
         replica = opener.get();
-        assertEquals(identity, replica.id());
+        assertEquals(replicaId, replica.id());
     }
 
     @Override

@@ -86,9 +86,9 @@ public final class Invariants {
                 }
             });
         }
-        if (state.received().contiguous(state.id()) < state.identity().lastEvent()) {
+        if (state.received().contiguous(state.id()) < state.replicaId().lastEvent()) {
             throw new IllegalStateException(
-                    "own events up to " + state.identity().lastEvent() + ", but the version says " + state.version());
+                    "own events up to " + state.replicaId().lastEvent() + ", but the version says " + state.version());
         }
         VersionVector version = state.version();
         if (!state.received().shortVersion().equals(state.received().shorten(version, version))) {

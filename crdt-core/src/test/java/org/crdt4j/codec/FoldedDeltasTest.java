@@ -23,9 +23,9 @@ class FoldedDeltasTest {
     private static final Codec CODEC = TypeCase.codec();
     private static final int DELTAS = 70;
 
-    private static ReplicaContext context(int identity) {
+    private static ReplicaContext context(int replicaId) {
         return ReplicaContext.of(
-                ReplicaId.of(identity), new HybridClock(() -> Instant.parse("2026-01-01T00:00:00Z")), () -> 0);
+                ReplicaId.of(replicaId), new HybridClock(() -> Instant.parse("2026-01-01T00:00:00Z")), () -> 0);
     }
 
     @ParameterizedTest

@@ -131,8 +131,8 @@ class OpReplicaLawsTest {
                 storedVersion = replica.delivered();
             }
 
-            void restore(ReplicaId identity) {
-                replica = OpReplica.restore(type.type(), CODEC, stored, delivery(identity));
+            void restore(ReplicaId replicaId) {
+                replica = OpReplica.restore(type.type(), CODEC, stored, delivery(replicaId));
                 assertEquals(storedVersion, replica.delivered());
             }
         }
@@ -142,9 +142,9 @@ class OpReplicaLawsTest {
             this.random = random;
         }
 
-        private CausalDelivery<O> delivery(ReplicaId identity) {
+        private CausalDelivery<O> delivery(ReplicaId replicaId) {
             int behind = random.nextInt(30_000);
-            return new CausalDelivery<>(identity, new HybridClock(() -> Instant.ofEpochMilli(millis - behind)));
+            return new CausalDelivery<>(replicaId, new HybridClock(() -> Instant.ofEpochMilli(millis - behind)));
         }
 
         void run(boolean compacts) {
@@ -190,17 +190,17 @@ class OpReplicaLawsTest {
         }
 
         private void crashAndKeepIdentity(Member member) {
-            ReplicaId identity = member.replica.replica();
-            member.restore(identity);
+            ReplicaId replicaId = member.replica.replica();
+            member.restore(replicaId);
             List<Made<O>> lost = made.stream()
-                    .filter(each -> each.operation.dot().replica().equals(identity))
+                    .filter(each -> each.operation.dot().replica().equals(replicaId))
                     .filter(each -> !member.storedVersion.covers(each.operation.dot()))
                     .toList();
             if (!lost.isEmpty()) {
                 assertThrows(DuplicateReplicaException.class, () -> member.replica.receiveEncoded(any(lost).message));
                 assertThrows(IllegalStateException.class, () -> update(member));
                 member.save();
-                member.restore(identity);
+                member.restore(replicaId);
                 assertThrows(IllegalStateException.class, () -> update(member));
                 member.restore(ReplicaId.random(random));
             }

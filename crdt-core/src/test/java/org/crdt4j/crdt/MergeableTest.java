@@ -98,7 +98,7 @@ class MergeableTest {
             log.setFilter(null);
         }
         assertEquals(1, warnings.size());
-        assertTrue(warnings.get(0).contains("1000 identities"));
+        assertTrue(warnings.get(0).contains("1000 replica IDs"));
         assertTrue(warnings.get(0).contains("codec.column"));
         assertTrue(warnings.get(0).contains("aggregateByKey"));
     }

@@ -82,7 +82,7 @@ class ColumnTest {
         T merged = places.get(0).read(Arrays.stream(rows).reduce(null, places.get(0)::merge));
         merged.checkInvariants();
         assertEquals(expected.value(), merged.value());
-        assertTrue(merged.identityCount() <= rows.length);
+        assertTrue(merged.replicaIdCount() <= rows.length);
     }
 
     @ParameterizedTest

@@ -24,11 +24,11 @@ class CopiedLeasesTest {
 
     private Duration passed = Duration.ZERO;
 
-    private ExpiringMap<String, String> mapAt(long identity, Instant start) {
+    private ExpiringMap<String, String> mapAt(long replicaId, Instant start) {
         return new ExpiringMap<>(ReplicaContext.of(
-                ReplicaId.of(identity),
+                ReplicaId.of(replicaId),
                 new HybridClock(() -> start.plus(passed)),
-                () -> identity * 1_000_000_000_000L + passed.toNanos()));
+                () -> replicaId * 1_000_000_000_000L + passed.toNanos()));
     }
 
     @Test

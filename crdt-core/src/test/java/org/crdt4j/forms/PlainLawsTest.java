@@ -74,7 +74,7 @@ class PlainLawsTest {
         T loaded = CODEC.load(original.crdtType(), saved);
         assertArrayEquals(saved, CODEC.save(forked.merge(loaded).merge(forked)), "reading and merging add no identity");
 
-        int identities = original.identityCount();
+        int replicaIds = original.replicaIdCount();
         subject.change(forked, random).forEach(byDeltas::join);
         subject.change(loaded, random).forEach(byDeltas::join);
         assertArrayEquals(saved, CODEC.save(original));
@@ -83,7 +83,7 @@ class PlainLawsTest {
         CODEC.mergeInto(original, CODEC.saveSince(loaded, original.version()));
         original.checkInvariants();
         assertEquals(byDeltas.value(), original.value());
-        assertEquals(3 * identities, original.identityCount());
+        assertEquals(3 * replicaIds, original.replicaIdCount());
     }
 
     @ParameterizedTest
@@ -97,7 +97,7 @@ class PlainLawsTest {
             subject.change(object, random);
             assertEquals(object.value(), peer.merge(object).value());
         }
-        assertTrue(object.identityCount() <= 1);
+        assertTrue(object.replicaIdCount() <= 1);
     }
 
     @ParameterizedTest

@@ -115,7 +115,7 @@ record Sample(String name, Object instance, Consumer<Object> check) {
             assertEquals(object.value(), storedValue(copy));
             subject.change(copy, new Random(seed));
             copy.checkInvariants();
-            assertEquals(3 * peer.identityCount(), copy.identityCount(), "the copy has an identity of its own");
+            assertEquals(3 * peer.replicaIdCount(), copy.replicaIdCount(), "the copy has an identity of its own");
             assertEquals(copy.value(), object.fork().merge(copy).value());
         }));
     }

@@ -28,12 +28,12 @@ class OpReplicaTest {
 
     private record Unregistered(int number) {}
 
-    private static <O> CausalDelivery<O> delivery(int identity, long second) {
-        return new CausalDelivery<>(ReplicaId.of(identity), new HybridClock(() -> Instant.ofEpochSecond(second)));
+    private static <O> CausalDelivery<O> delivery(int replicaId, long second) {
+        return new CausalDelivery<>(ReplicaId.of(replicaId), new HybridClock(() -> Instant.ofEpochSecond(second)));
     }
 
-    private static OpReplica<OpPnCounter, OpPnCounter.Add> counter(int identity, long second) {
-        return new OpReplica<>(OpPnCounter.type(), CODEC, delivery(identity, second));
+    private static OpReplica<OpPnCounter, OpPnCounter.Add> counter(int replicaId, long second) {
+        return new OpReplica<>(OpPnCounter.type(), CODEC, delivery(replicaId, second));
     }
 
     @Test

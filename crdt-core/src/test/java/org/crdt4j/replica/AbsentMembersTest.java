@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.StaleReplicaException;
-import org.crdt4j.replica.identity.Handover;
+import org.crdt4j.replica.ids.Handover;
 import org.junit.jupiter.api.Test;
 
 /** What a node does about a member that is absent for long only shortens versions. */

@@ -32,7 +32,7 @@ final class ExportLawTest {
 
     private Random random;
     private long now = 1_000_000_000;
-    private long identities;
+    private long replicaIds;
     private Replica exporter;
     private Replica peer;
     private boolean hasTransactions;
@@ -43,7 +43,7 @@ final class ExportLawTest {
 
     private ReplicaBuilder builder() {
         return Replica.builder("r")
-                .id(ReplicaId.of(++identities))
+                .id(ReplicaId.of(++replicaIds))
                 .time(() -> Instant.ofEpochMilli(now))
                 .ticker(() -> now * 1_000_000);
     }

@@ -95,13 +95,13 @@ final class LoggedReplicaTest {
         Replica before = logged("a");
         before.counter("sold").increment(5);
         before.<String>set("tags").add("x");
-        ReplicaId identity = before.id();
+        ReplicaId replicaId = before.id();
         before.close();
 
         Replica after = Replica.builder("a again").open();
         log.forEach(event -> after.receive(event.message()));
-        assertTrue(after.parts().succession().resume(identity, 7));
-        assertEquals(identity, after.id());
+        assertTrue(after.parts().succession().resume(replicaId, 7));
+        assertEquals(replicaId, after.id());
         after.parts().onLocalEvent(log::add);
         after.counter("sold").increment(1);
         after.<String>set("tags").remove("x");

@@ -122,7 +122,7 @@ class RetirementTest {
         Talk.among(eu, us);
         byte[] push = Talk.push(asia, replica -> replica.set("tags").add("late"));
         StaleReplicaException refusal = assertThrows(StaleReplicaException.class, () -> eu.receive(push));
-        assertTrue(refusal.getMessage().contains("new identity"), refusal::getMessage);
+        assertTrue(refusal.getMessage().contains("new replica ID"), refusal::getMessage);
         Talk.among(eu, us, asia);
         assertEquals(before.nextIncarnation(), asia.id());
         assertEquals(1, asia.stats().identities());

@@ -80,7 +80,7 @@ class RightsAfterLeavingTest {
     @Test
     void saleOfASuccessorThatOvertakesATransfer_isNoOverdraft() throws InterruptedException {
         Replica old = withSeats(5);
-        ReplicaId identity = old.id();
+        ReplicaId replicaId = old.id();
         Replica keeper = withSeats(1);
         Replica next = replica();
         old.parts().succession().leave(keeper.id());
@@ -88,9 +88,9 @@ class RightsAfterLeavingTest {
         assertTrue(keeper.boundedCounter("seats").requestRights(6, Duration.ZERO));
         assertTrue(keeper.parts().succession().passOn(next.id()));
         Talk.exchange(keeper, next);
-        assertEquals(identity, next.id());
+        assertEquals(replicaId, next.id());
         Replica giver = withSeats(3);
-        giver.boundedCounter("seats").transfer(3, identity);
+        giver.boundedCounter("seats").transfer(3, replicaId);
         Talk.exchange(giver, next);
 
         keeper.receive(Talk.push(next, seller -> seller.boundedCounter("seats").decrement(3)));
@@ -102,14 +102,14 @@ class RightsAfterLeavingTest {
     @Test
     void rightsThatAreReclaimedDuringALoan_areSoldOnce() throws InterruptedException {
         Replica old = withSeats(5);
-        ReplicaId identity = old.id();
+        ReplicaId replicaId = old.id();
         Replica keeper = withSeats(1);
         Replica operator = withSeats(1);
         old.parts().succession().leave(keeper.id());
         Talk.among(old, keeper, operator);
 
         assertTrue(keeper.boundedCounter("seats").requestRights(6, Duration.ZERO));
-        operator.reclaimRights(identity);
+        operator.reclaimRights(replicaId);
         Talk.exchange(keeper, operator);
 
         assertEquals(7, sellAll(keeper) + sellAll(operator));
@@ -118,7 +118,7 @@ class RightsAfterLeavingTest {
     @Test
     void successorThatLacksALoan_waitsForIt() throws InterruptedException {
         Replica old = withSeats(5);
-        ReplicaId identity = old.id();
+        ReplicaId replicaId = old.id();
         Replica keeper = withSeats(1);
         Replica next = replica();
         old.parts().succession().leave(keeper.id());
@@ -130,7 +130,7 @@ class RightsAfterLeavingTest {
         pushes.subList(1, pushes.size()).forEach(next::receive);
         assertEquals(0, sellAll(next));
         next.receive(pushes.get(0));
-        assertEquals(identity, next.id());
+        assertEquals(replicaId, next.id());
         assertEquals(0, sellAll(next));
     }
 

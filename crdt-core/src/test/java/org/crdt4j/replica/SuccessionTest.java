@@ -15,7 +15,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.op.OpPnCounter;
-import org.crdt4j.replica.identity.Handover;
+import org.crdt4j.replica.ids.Handover;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,11 +82,11 @@ class SuccessionTest {
         pod = restart(pod);
         long bytes = newcomerBytes();
         int digest = keeper.digest().length;
-        ReplicaId identity = pod.id();
+        ReplicaId replicaId = pod.id();
         for (int restart = 0; restart < RESTARTS; restart++) {
             count(pod);
             pod = restart(pod);
-            assertEquals(identity, pod.id());
+            assertEquals(replicaId, pod.id());
         }
         assertCounted(RESTARTS + 2, keeper);
         assertCounted(RESTARTS + 2, pod);
@@ -133,7 +133,7 @@ class SuccessionTest {
         Replica other = replica();
         count(one);
         count(other);
-        List<ReplicaId> identities = List.of(one.id(), other.id());
+        List<ReplicaId> replicaIds = List.of(one.id(), other.id());
         one.parts().succession().handOver(other.id());
         other.parts().succession().handOver(keeper.id());
         Talk.exchange(one, keeper);
@@ -142,7 +142,7 @@ class SuccessionTest {
             Replica next = replica();
             assertTrue(keeper.parts().succession().passOn(next.id()));
             Talk.exchange(keeper, next);
-            assertTrue(identities.contains(next.id()), next.id()::toString);
+            assertTrue(replicaIds.contains(next.id()), next.id()::toString);
             count(next);
             Talk.exchange(next, keeper);
         }

@@ -32,9 +32,9 @@ class TogetherTest {
         private final List<Causal<SequenceStore>> sent = new ArrayList<>();
         private final int[] received;
 
-        Writer(int number, int identity, int writers) {
+        Writer(int number, int replicaId, int writers) {
             letter = (char) ('a' + number);
-            text = new Text(ReplicaContext.of(ReplicaId.of(identity), new HybridClock(() -> Instant.EPOCH)));
+            text = new Text(ReplicaContext.of(ReplicaId.of(replicaId), new HybridClock(() -> Instant.EPOCH)));
             received = new int[writers];
         }
 
@@ -60,11 +60,11 @@ class TogetherTest {
     }
 
     private static List<Writer> writers(int count, Random random) {
-        List<Integer> identities =
+        List<Integer> replicaIds =
                 new ArrayList<>(IntStream.rangeClosed(1, count).boxed().toList());
-        Collections.shuffle(identities, random);
+        Collections.shuffle(replicaIds, random);
         return IntStream.range(0, count)
-                .mapToObj(number -> new Writer(number, identities.get(number), count))
+                .mapToObj(number -> new Writer(number, replicaIds.get(number), count))
                 .toList();
     }
 

@@ -40,9 +40,9 @@ class FoldingCostsTest {
     record Growing<T extends Crdt<D, C>, D extends Delta<D>, C>(
             CrdtType<T, D, C> type, ObjIntConsumer<? super T> change) {
 
-        private T create(int identity) {
+        private T create(int replicaId) {
             return type.create(
-                    ReplicaContext.of(ReplicaId.of(identity), new HybridClock(() -> Instant.EPOCH), () -> 0));
+                    ReplicaContext.of(ReplicaId.of(replicaId), new HybridClock(() -> Instant.EPOCH), () -> 0));
         }
 
         private long bytesPerDelta(int count, Order order) {

@@ -60,8 +60,8 @@ final class OperationCopies<T extends OpCrdt<P, S, ?>, P, S extends Delta<S>, O>
         copies.get(action.copy()).checkInvariants();
     }
 
-    private OpReplica<T, P> restored(OpReplica<T, P> original, ReplicaId identity) {
-        return OpReplica.restore(type, Codec.standard(), original.snapshot(), new CausalDelivery<>(identity, clock));
+    private OpReplica<T, P> restored(OpReplica<T, P> original, ReplicaId replicaId) {
+        return OpReplica.restore(type, Codec.standard(), original.snapshot(), new CausalDelivery<>(replicaId, clock));
     }
 
     private void merge(OpReplica<T, P> copy, OpReplica<T, P> from, CopyAction.Route route, List<Tagged<P>> lacking) {

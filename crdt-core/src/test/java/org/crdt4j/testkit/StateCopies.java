@@ -49,9 +49,9 @@ final class StateCopies<T extends Crdt<D, C> & Mergeable<T>, D extends Delta<D>,
             hold(type.create(ReplicaContext.forOneObject()), new Object());
         }
 
-        void hold(T next, Object identity) {
+        void hold(T next, Object replicaId) {
             object = next;
-            writer = identity;
+            writer = replicaId;
             row = null;
             reported = null;
         }
@@ -62,8 +62,8 @@ final class StateCopies<T extends Crdt<D, C> & Mergeable<T>, D extends Delta<D>,
             checkSource = () -> assertArrayEquals(bytes, CODEC.encode(type, state), "a state never changes");
         }
 
-        void holdRow(byte[] next, Object identity) {
-            hold(CODEC.load(type, next), identity);
+        void holdRow(byte[] next, Object replicaId) {
+            hold(CODEC.load(type, next), replicaId);
             row = next;
         }
     }
@@ -167,8 +167,8 @@ final class StateCopies<T extends Crdt<D, C> & Mergeable<T>, D extends Delta<D>,
             copy.isChecked = true;
             copy.object.checkInvariants();
             copy.checkSource.run();
-            long identities = seen.stream().mapToObj(writers::get).distinct().count();
-            assertTrue(copy.object.identityCount() <= identities, "a copy with a name or in a row keeps its identity");
+            long replicaIds = seen.stream().mapToObj(writers::get).distinct().count();
+            assertTrue(copy.object.replicaIdCount() <= replicaIds, "a copy with a name or in a row keeps its identity");
             if (copy.reported != null) {
                 assertEquals(value, copy.reported, "the reports add up to the value");
             }

@@ -32,7 +32,7 @@ final class Members {
     /* ascending */
     private List<Member> members = new ArrayList<>();
 
-    /** Returns all, ascending by identity. The caller must not change the list. */
+    /** Returns all, ascending by replica ID. The caller must not change the list. */
     List<Member> all() {
         return members;
     }

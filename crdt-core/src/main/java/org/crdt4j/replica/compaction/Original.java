@@ -8,10 +8,10 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.message.Member;
 import org.crdt4j.replica.store.ReplicaState;
 
-/** The identity that a copied storage had. A restore replaces it, but a clone runs beside it, so it is retired only if it stays silent. */
+/** The replica ID that a copied storage had. A restore replaces it, but a clone runs beside it, so it is retired only if it stays silent. */
 final class Original {
 
-    /* The retirement is provisional: an original that was only stopped returns with its identity and its rights. */
+    /* The retirement is provisional: an original that was only stopped returns with its replica ID and its rights. */
 
     private static final long SILENCE_MILLIS = Duration.ofHours(1).toMillis();
 
@@ -26,7 +26,7 @@ final class Original {
         this.retirement = retirement;
     }
 
-    /** Retires the identity if that is due; returns whether it is decided. */
+    /** Retires the replica ID if that is due; returns whether it is decided. */
     boolean decide(ReplicaState state, Members members, long now) {
         VersionVector ofPeer = state.counters().peerVersion();
         if (ofPeer.isEmpty() || !state.version().covers(ofPeer)) {

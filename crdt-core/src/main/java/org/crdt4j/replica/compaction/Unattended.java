@@ -90,10 +90,10 @@ public final class Unattended implements Upkeep {
         afterWrite();
     }
 
-    /* The differences are absolute because a clock can be set back, and a new identity counts its events from the start. */
+    /* The differences are absolute because a clock can be set back, and a new replica ID counts its events from the start. */
     @Override
     public void afterWrite() {
-        long step = state.identity().lastEvent() + messages;
+        long step = state.replicaId().lastEvent() + messages;
         if (Math.abs(step - readAtStep) >= stepsUntilReading) {
             workIfDue(step, time.millis());
         }

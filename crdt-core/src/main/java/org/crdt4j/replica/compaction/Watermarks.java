@@ -84,9 +84,9 @@ final class Watermarks {
         }
     }
 
-    /** Forgets the objects that were dropped. A replica that has made no event leaves that to others, since it may still inherit an identity. */
+    /** Forgets the objects that were dropped. A replica that has made no event leaves that to others, since it may still inherit a replica ID. */
     void forgetDropped() {
-        if (state.identity().lastEvent() > 0 && state.isSettled()) {
+        if (state.replicaId().lastEvent() > 0 && state.isSettled()) {
             List<Mark> dropped = marks.elements().stream()
                     .filter(mark -> mark.millis == OF_OBJECT && state.objects().get(mark.name) == null)
                     .toList();

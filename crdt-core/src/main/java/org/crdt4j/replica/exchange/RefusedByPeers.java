@@ -14,7 +14,7 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.listen.Callbacks;
 import org.crdt4j.replica.listen.Sinks;
 import org.crdt4j.replica.message.RefusalNotice;
-import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.LocalReplicaId;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaCounters;
@@ -28,16 +28,16 @@ public final class RefusedByPeers {
     private record Place(ReplicaId peer, String object) {}
 
     private final String name;
-    private final LocalIdentity identity;
+    private final LocalReplicaId replicaId;
     private final ReplicaCounters counters;
     private final Sinks<Refusal> listeners;
 
     /* a peer refuses the same events at each exchange */
     private final Map<Place, VersionVector> reported = new BoundedMap<>(MAX_REMEMBERED);
 
-    public RefusedByPeers(String name, LocalIdentity identity, ReplicaCounters counters, Callbacks calls) {
+    public RefusedByPeers(String name, LocalReplicaId replicaId, ReplicaCounters counters, Callbacks calls) {
         this.name = name;
-        this.identity = identity;
+        this.replicaId = replicaId;
         this.counters = counters;
         this.listeners = new Sinks<>(calls);
     }
@@ -53,7 +53,7 @@ public final class RefusedByPeers {
         VersionVector before = reported.getOrDefault(place, VersionVector.empty());
         VersionVector after = before;
         for (ReplicaId writer : notice.events().origins()) {
-            if (writer.id() == identity.id().id()) {
+            if (writer.id() == replicaId.id().id()) {
                 after = after.with(writer, notice.events().get(writer));
             }
         }

@@ -32,28 +32,28 @@ final class Facts {
     private static final Map<Fate, String> LETTERS =
             Map.of(Fate.EXPIRED, "E", Fate.REMOVED, "R", Fate.DROPPED, "D", Fate.CONCURRENT, "O");
 
-    /* Dots of the author leave its identity out. It follows from their numbers and from the events of the note. */
+    /* Dots of the author leave its replica ID out. It follows from their numbers and from the events of the note. */
     private final VersionVector events;
-    private final List<ReplicaId> identities;
+    private final List<ReplicaId> replicaIds;
 
     /** Creates the converter for a note with these {@link Note#events}. */
     Facts(VersionVector events) {
         this.events = events;
-        identities = events.origins().stream()
+        replicaIds = events.origins().stream()
                 .sorted(Comparator.comparingLong(events::get))
                 .toList();
     }
 
     private ReplicaId authorOf(long number) {
-        return identities.stream()
-                .filter(identity -> events.get(identity) >= number)
+        return replicaIds.stream()
+                .filter(replicaId -> events.get(replicaId) >= number)
                 .findFirst()
-                .orElse(identities.get(identities.size() - 1));
+                .orElse(replicaIds.get(replicaIds.size() - 1));
     }
 
-    /* The repair after a restore may have given a new identity to the later dots of a run of the author. */
+    /* The repair after a restore may have given a new replica ID to the later dots of a run of the author. */
     private Dot renamed(Dot dot) {
-        return identities.contains(dot.replica()) ? new Dot(authorOf(dot.counter()), dot.counter()) : dot;
+        return replicaIds.contains(dot.replica()) ? new Dot(authorOf(dot.counter()), dot.counter()) : dot;
     }
 
     /** Returns the facts as one text for each note; at least one. The number of texts does not depend on the numbers of the dots. */
@@ -92,7 +92,7 @@ final class Facts {
     }
 
     private String text(Dot dot) {
-        return join(identities.contains(dot.replica()) ? "" : dot.replica(), dot.counter());
+        return join(replicaIds.contains(dot.replica()) ? "" : dot.replica(), dot.counter());
     }
 
     private String text(Tally tally) {

@@ -11,7 +11,7 @@ import org.crdt4j.error.CorruptDataException;
 /**
  * What the {@link ExpiryLog} says about one event on one object.
  *
- * @param events a version that ends with that event. It has one entry, unless the repair after a restore has given a new identity to the
+ * @param events a version that ends with that event. It has one entry, unless the repair after a restore has given a new replica ID to the
  *     later events of the author
  * @param clock the clock of the object when it expired; empty for {@link Kind#KEPT}
  * @param type the hash code of the name of the object's type, since two objects may have one name; 0 in the notes of version 0.3.0

@@ -12,7 +12,7 @@ import org.crdt4j.replica.write.Updates;
 import org.crdt4j.set.AddWinsSet;
 
 /**
- * Knows which events count as those of this replica when it looks for its concurrent changes. A copy of a storage gets a new identity, but
+ * Knows which events count as those of this replica when it looks for its concurrent changes. A copy of a storage gets a new replica ID, but
  * has to bring back expired content for the changes that the original had made until then.
  */
 final class OwnWrites {
@@ -54,7 +54,7 @@ final class OwnWrites {
 
     /** Whether an object with this clock may have own changes. It can be asked while the storage is being read. */
     boolean mayBeIn(VersionVector clock, boolean isOpen) {
-        ReplicaId stored = state.identity().stored();
+        ReplicaId stored = state.replicaId().stored();
         VersionVector known = isOpen ? inherited : inheritedBy(stored);
         for (ReplicaId origin : clock.origins()) {
             if (origin.id() == state.id().id() || known.get(origin) > 0 || (!isOpen && origin.id() == stored.id())) {
@@ -64,9 +64,9 @@ final class OwnWrites {
         return false;
     }
 
-    /** Must be called after recovery. If the storage had another identity, this records its events for later openings. */
+    /** Must be called after recovery. If the storage had another replica ID, this records its events for later openings. */
     void opened() {
-        ReplicaId stored = state.identity().stored();
+        ReplicaId stored = state.replicaId().stored();
         inherited = inheritedBy(stored);
         if (stored.id() == state.id().id()) {
             return;

@@ -16,7 +16,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.map.MultiMap;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.store.DottedEntry;
-import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.LocalReplicaId;
 import org.crdt4j.replica.write.ObjectLookup;
 import org.crdt4j.replica.write.Updates;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Carries out a {@link Verdict}: changes the object, and writes the notes of that change in the same event. */
 final class Reviver {
 
-    private final LocalIdentity identity;
+    private final LocalReplicaId replicaId;
     private final OwnWrites own;
     private final Updates updates;
     private final ObjectLookup lookup;
@@ -32,13 +32,13 @@ final class Reviver {
     private final ExpiryLog log;
 
     Reviver(
-            LocalIdentity identity,
+            LocalReplicaId replicaId,
             OwnWrites own,
             Updates updates,
             ObjectLookup lookup,
             Listeners listeners,
             ExpiryLog log) {
-        this.identity = identity;
+        this.replicaId = replicaId;
         this.own = own;
         this.updates = updates;
         this.lookup = lookup;
@@ -48,13 +48,13 @@ final class Reviver {
 
     /** Acts on all notes of an object. The entry is null if the replica does not have the object. */
     void act(String name, int type, @Nullable DottedEntry<?, ?, ?> entry, List<Note> notes, Before before) {
-        Verdict verdict = new Verdict(notes, seenByExpiries(notes, before), before, identity.id(), own);
+        Verdict verdict = new Verdict(notes, seenByExpiries(notes, before), before, replicaId.id(), own);
         if (entry != null) {
             revive(entry, verdict, before);
         } else if (verdict.hasNews()) {
             Revival report = verdict.revival(VersionVector.empty(), false);
             LongFunction<ExpiryLog.Entries> written = event -> log.revival(name, type, report.made(), event);
-            log.write(written.apply(identity.lastEvent() + written.apply(1).size()));
+            log.write(written.apply(replicaId.lastEvent() + written.apply(1).size()));
         }
     }
 
@@ -80,13 +80,13 @@ final class Reviver {
 
         /* The notes are written first, and list the dots of the change. Trial runs find how many notes there are, and then those dots. */
         Revival trial = revivals.get();
-        boolean changes = tryOut(present, earlier, trial, identity.lastEvent());
+        boolean changes = tryOut(present, earlier, trial, replicaId.lastEvent());
         boolean declines = isConcurrent && !restores; // an empty note keeps a restart from deciding otherwise
         if (!changes && !declines && !verdict.hasNews()) {
             return;
         }
         int type = ExpiryLog.typeOf(entry);
-        long lastNote = identity.lastEvent()
+        long lastNote = replicaId.lastEvent()
                 + log.revival(entry.name(), type, trial.made(), 1).size();
         trial = revivals.get();
         tryOut(present, earlier, trial, lastNote);
@@ -100,7 +100,7 @@ final class Reviver {
     /* runs a revival whose events follow a given number, without changing anything; returns whether it would change the object */
     private <S extends DotStore<S>> boolean tryOut(S present, S earlier, Revival revival, long lastEvent) {
         long[] last = {lastEvent};
-        RepairDots events = new RepairDots(() -> new Dot(identity.id(), ++last[0]));
+        RepairDots events = new RepairDots(() -> new Dot(replicaId.id(), ++last[0]));
         present.revived(earlier, revival, events);
         return events.count() > 0;
     }

@@ -6,7 +6,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ReplicaState;
 
 /**
- * Follows the event numbers of the identity that has written a storage, while the records are replayed. Only records show how far these had
+ * Follows the event numbers of the replica ID that has written a storage, while the records are replayed. Only records show how far these had
  * come: an object of a snapshot may be ahead of the objects and records that are read after it.
  *
  * <p>Up to 0.6.0, an update that failed could take numbers and store nothing. If the storage is sure to have all its records, a gap can only be
@@ -29,7 +29,7 @@ final class WriterEvents {
         return writer;
     }
 
-    /** Whether the replica continues under the identity of the writer. */
+    /** Whether the replica continues under the replica ID of the writer. */
     boolean areOwn() {
         return writer.equals(state.id());
     }

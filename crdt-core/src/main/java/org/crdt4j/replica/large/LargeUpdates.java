@@ -13,7 +13,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.LocalReplicaId;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaSettings;
@@ -25,12 +25,12 @@ import org.crdt4j.replica.store.ReplicaSettings;
 public final class LargeUpdates {
 
     private final ReplicaSettings settings;
-    private final LocalIdentity identity;
+    private final LocalReplicaId replicaId;
     private final Received received;
 
-    public LargeUpdates(ReplicaSettings settings, LocalIdentity identity, Received received) {
+    public LargeUpdates(ReplicaSettings settings, LocalReplicaId replicaId, Received received) {
         this.settings = settings;
-        this.identity = identity;
+        this.replicaId = replicaId;
         this.received = received;
     }
 
@@ -72,7 +72,7 @@ public final class LargeUpdates {
         VersionVector before = seenBefore(entry, clockBefore);
         return new PieceStream(
                 entry,
-                identity.nextAnswer(),
+                replicaId.nextAnswer(),
                 received.version(),
                 entry.floor(),
                 LargeRow.ofUpdate(entry, delta, before, settings.codec()),
@@ -83,7 +83,7 @@ public final class LargeUpdates {
     private VersionVector seenBefore(ObjectEntry<?, ?, ?> entry, long clockBefore) {
         Map<ReplicaId, Long> entries = new HashMap<>();
         entry.clock().vector().forEach(entries::put);
-        entries.put(identity.id(), clockBefore);
+        entries.put(replicaId.id(), clockBefore);
         entries.values().removeIf(event -> event == 0);
         return VersionVector.copyOf(entries);
     }

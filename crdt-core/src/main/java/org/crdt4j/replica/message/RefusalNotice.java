@@ -26,7 +26,7 @@ public record RefusalNotice(ReplicaId by, String object, VersionVector events, K
     private static final ReplicaId MARK = new ReplicaId(0x6372_6474_346A_0001L, Integer.MAX_VALUE);
     private static final int MAX_REASON = 500;
 
-    /** The refusals that a writer has to act on. Replicas resolve those about identities themselves. */
+    /** The refusals that a writer has to act on. Replicas resolve those about replica IDs themselves. */
     public enum Kind {
         LIMIT(2),
         INCOMPATIBLE(3),

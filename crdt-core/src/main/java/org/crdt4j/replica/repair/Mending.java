@@ -40,7 +40,7 @@ public final class Mending implements Upkeep {
         this.listeners = listeners;
     }
 
-    /** Takes over the stored events of the identity that the storage had, such as a restored backup. */
+    /** Takes over the stored events of the replica ID that the storage had, such as a restored backup. */
     public void succeed(@Nullable ReplicaId before) {
         long last = before == null ? 0 : state.version().get(before);
         if (before != null && last > 0) {
@@ -61,11 +61,11 @@ public final class Mending implements Upkeep {
     @Override
     public void afterMessage() {
         List<ObjectEntry<?, ?, ?>> entries = state.objects().takeToMend();
-        long before = state.identity().lastEvent();
+        long before = state.replicaId().lastEvent();
         if (!entries.isEmpty()) {
             entries.forEach(this::mend);
         }
-        hasMended = state.identity().lastEvent() != before;
+        hasMended = state.replicaId().lastEvent() != before;
     }
 
     /** Returns whether the latest upkeep has made an event. */
@@ -76,7 +76,7 @@ public final class Mending implements Upkeep {
     /* A compaction makes no event itself, since its caller compares versions. A replica that has never written may be a scratch copy. */
     @Override
     public void beforeDigest() {
-        if (state.identity().lastEvent() > 0) {
+        if (state.replicaId().lastEvent() > 0) {
             afterMessage();
         }
     }

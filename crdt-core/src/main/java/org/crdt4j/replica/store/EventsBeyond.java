@@ -29,15 +29,15 @@ public final class EventsBeyond {
 
     private final Received received;
     private final ChangeIndex index;
-    private final LocalIdentity identity;
+    private final LocalReplicaId replicaId;
 
     /* the origins of which a row may have brought events beyond the version; those of pushes are the gaps of received */
     private Set<ReplicaId> inRows = Collections.emptySet();
 
-    EventsBeyond(Received received, ChangeIndex index, LocalIdentity identity) {
+    EventsBeyond(Received received, ChangeIndex index, LocalReplicaId replicaId) {
         this.received = received;
         this.index = index;
-        this.identity = identity;
+        this.replicaId = replicaId;
     }
 
     /** Records that an object reflects an event which may not count as received. */
@@ -128,7 +128,7 @@ public final class EventsBeyond {
         long emptied = received.emptiedBy().get(origin);
         if (emptied > contiguous) { // no clock shows which objects a scan has emptied, so no other replica can have the
             // same
-            ReplicaId id = identity.id();
+            ReplicaId id = replicaId.id();
             hash = SplitMix.next(SplitMix.next(SplitMix.next(hash + emptied) + id.id()) + id.incarnation());
         }
         return 1 + (hash >>> (Long.SIZE - FINGERPRINT_BITS));

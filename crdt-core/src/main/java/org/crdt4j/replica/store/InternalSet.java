@@ -40,7 +40,7 @@ public final class InternalSet<R> {
         this.parser = parser;
     }
 
-    /** Parses the text of a replica's identity, for a parser. */
+    /** Parses the text of a replica's ID, for a parser. */
     public static ReplicaId replica(String text) {
         return onlyOrigin(VersionVector.parse(text + "=1"));
     }

@@ -25,6 +25,6 @@ public enum Metric {
     TYPE_CONFLICTS,
     /** Changes that came after the traces which they needed were forgotten. */
     LATE_CHANGES,
-    /** Changes of identity. */
+    /** Changes of replica ID. */
     IDENTITIES
 }

@@ -22,7 +22,7 @@ public final class Milestones {
 
     private final InternalSet<Milestone> stored;
     private final Received received;
-    private final LocalIdentity identity;
+    private final LocalReplicaId replicaId;
     private final HybridClock clock;
     private final Set<String> withLateChanges = new LinkedHashSet<>();
 
@@ -34,8 +34,8 @@ public final class Milestones {
     /* A later write removes them from the set. A replica that replays a log has not dropped them by then. */
     private MutableCausalContext oldTraces = new MutableCausalContext();
 
-    Milestones(ObjectStore objects, Received received, LocalIdentity identity, HybridClock clock) {
-        this.identity = identity;
+    Milestones(ObjectStore objects, Received received, LocalReplicaId replicaId, HybridClock clock) {
+        this.replicaId = replicaId;
         this.clock = clock;
         this.stored = new InternalSet<>(objects, OBJECT, Milestone::parse);
         this.received = received;
@@ -59,8 +59,8 @@ public final class Milestones {
     @SuppressWarnings("ReferenceEquality") // the list is the same object until it changes
     public Forgotten forgotten() {
         List<Milestone> all = stored.elements();
-        if (moves != identity.moves()) { // the dots that were read before may stand for other changes now
-            moves = identity.moves();
+        if (moves != replicaId.moves()) { // the dots that were read before may stand for other changes now
+            moves = replicaId.moves();
             forgotten = Forgotten.NOTHING;
             oldTraces = new MutableCausalContext();
             read = List.of();

@@ -46,7 +46,7 @@ public final class Openings {
         }
     }
 
-    private final LocalIdentity identity;
+    private final LocalReplicaId replicaId;
     private final Received received;
 
     /* not empty, ascending and disjoint */
@@ -57,23 +57,23 @@ public final class Openings {
     private long ownTag;
     private long ownFirst;
 
-    Openings(LocalIdentity identity, Received received) {
-        this.identity = identity;
+    Openings(LocalReplicaId replicaId, Received received) {
+        this.replicaId = replicaId;
         this.received = received;
     }
 
-    /** Gives a tag to the events of the present identity from a number on, including those that exist. */
+    /** Gives a tag to the events of the present replica ID from a number on, including those that exist. */
     public void begin(long tag, long first) {
         ownTag = tag;
-        ownStamp = VersionVector.of(identity.id(), tag);
+        ownStamp = VersionVector.of(replicaId.id(), tag);
         ownFirst = first;
         noteLocalEvent();
     }
 
     /** Must be called after each local event. */
     public void noteLocalEvent() {
-        if (ownTag != Stamps.UNKNOWN && identity.lastEvent() >= ownFirst) {
-            add(identity.id(), ownTag, ownFirst, identity.lastEvent());
+        if (ownTag != Stamps.UNKNOWN && replicaId.lastEvent() >= ownFirst) {
+            add(replicaId.id(), ownTag, ownFirst, replicaId.lastEvent());
         }
     }
 
@@ -83,7 +83,7 @@ public final class Openings {
             return row;
         }
         return first == ownFirst
-                ? Stamps.onFirstPush(row, ownStamp, tagAt(identity.id(), first - 1))
+                ? Stamps.onFirstPush(row, ownStamp, tagAt(replicaId.id(), first - 1))
                 : Stamps.onPush(row, ownStamp);
     }
 
@@ -149,7 +149,7 @@ public final class Openings {
 
     /* a conflict of this replica comes first, since it may be repaired */
     private boolean precedes(ReplicaId origin, Span span, Opening found) {
-        return origin.equals(found.origin()) ? span.first < found.first() : origin.equals(identity.id());
+        return origin.equals(found.origin()) ? span.first < found.first() : origin.equals(replicaId.id());
     }
 
     /* An opening makes consecutive events, so it also has those between two ranges with its tag. */
@@ -234,7 +234,7 @@ public final class Openings {
 
     /** Returns the present opening, which must have events. */
     public Opening own() {
-        return new Opening(identity.id(), ownTag, ownFirst, identity.lastEvent());
+        return new Opening(replicaId.id(), ownTag, ownFirst, replicaId.lastEvent());
     }
 
     /**

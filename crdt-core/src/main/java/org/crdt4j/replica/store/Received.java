@@ -64,7 +64,7 @@ public final class Received implements DotCover {
         return retirements.shorten(version, reader);
     }
 
-    /** Whether a replica was finally retired, so that it must not use its identity any more. */
+    /** Whether a replica was finally retired, so that it must not use its replica ID any more. */
     public boolean isRetired(ReplicaId replica) {
         return retirements.contains(replica);
     }

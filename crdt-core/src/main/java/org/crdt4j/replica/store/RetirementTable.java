@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.SharedIdentities;
+import org.crdt4j.causality.SharedReplicaIds;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.LatticeType;
@@ -84,7 +84,7 @@ public final class RetirementTable implements Delta<RetirementTable> {
         List<Object> others = new ArrayList<>();
         for (Object element : elements) {
             Retirement row = element instanceof String text
-                    ? Retirement.parse(text, id -> SharedIdentities.of(id.id(), id.incarnation(), rows.size()))
+                    ? Retirement.parse(text, id -> SharedReplicaIds.of(id.id(), id.incarnation(), rows.size()))
                     : null;
             if (row == null) {
                 others.add(element);
@@ -107,7 +107,7 @@ public final class RetirementTable implements Delta<RetirementTable> {
         return Arrays.asList(rows);
     }
 
-    /** Returns the table after the events of a replica from one on have moved to another identity. */
+    /** Returns the table after the events of a replica from one on have moved to another replica ID. */
     public RetirementTable renamed(Dot first, ReplicaId next) {
         Retirement[] renamed = rows().stream()
                 .map(row -> row.by().equals(first.replica()) && row.event() >= first.counter()

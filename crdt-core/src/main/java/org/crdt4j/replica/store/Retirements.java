@@ -34,7 +34,7 @@ public final class Retirements {
      * @param last the event up to which the author had all its events
      * @param by the author of the retirement
      * @param event the author's event
-     * @param isProvisional whether it only shortens versions, so that the replica keeps its identity if it returns
+     * @param isProvisional whether it only shortens versions, so that the replica keeps its replica ID if it returns
      */
     public record Retirement(ReplicaId gone, long last, ReplicaId by, long event, boolean isProvisional) {
 
@@ -111,7 +111,7 @@ public final class Retirements {
         }
     }
 
-    /** Follows the object when the events of a replica from one on move to another identity. */
+    /** Follows the object when the events of a replica from one on move to another replica ID. */
     public void rename(Dot first, ReplicaId next) {
         RetirementTable renamed = table.renamed(first, next);
         table = RetirementTable.EMPTY;
@@ -152,7 +152,7 @@ public final class Retirements {
         return low == high ? List.of() : sorted.subList(low, high);
     }
 
-    /** Whether a replica has a final retirement, so that it must not use its identity any more. */
+    /** Whether a replica has a final retirement, so that it must not use its replica ID any more. */
     public boolean contains(ReplicaId replica) {
         return !byAuthor.isEmpty() && finalOnes(replica).findAny().isPresent();
     }

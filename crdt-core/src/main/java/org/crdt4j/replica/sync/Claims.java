@@ -8,7 +8,7 @@ import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.VersionMark;
-import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.LocalReplicaId;
 import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.SyncRules;
@@ -19,12 +19,12 @@ final class Claims {
     private static final int MANY_RETIRED = 64;
 
     private final ReplicaSettings settings;
-    private final LocalIdentity identity;
+    private final LocalReplicaId replicaId;
     private final Received received;
 
-    Claims(ReplicaSettings settings, LocalIdentity identity, Received received) {
+    Claims(ReplicaSettings settings, LocalReplicaId replicaId, Received received) {
         this.settings = settings;
-        this.identity = identity;
+        this.replicaId = replicaId;
         this.received = received;
     }
 
@@ -40,7 +40,7 @@ final class Claims {
     /** Checks each entry of a version. */
     void check(VersionVector version) {
         version.forEach(this::checkPossible);
-        checkOwn(version.get(identity.id()));
+        checkOwn(version.get(replicaId.id()));
     }
 
     /** Checks the clocks and floors of rows. */
@@ -58,10 +58,10 @@ final class Claims {
 
     /** Refuses an event number of this replica that it has not reached. */
     void checkOwn(long event) {
-        if (settings.rules().isDuplicate(event, identity.lastEvent())) {
-            throw new DuplicateReplicaException("a peer knows event " + event + " of replica " + identity.id()
-                    + ", which has made only " + identity.lastEvent()
-                    + ": another process acts under this identity, or this replica lost its state. Stop one of"
+        if (settings.rules().isDuplicate(event, replicaId.lastEvent())) {
+            throw new DuplicateReplicaException("a peer knows event " + event + " of replica " + replicaId.id()
+                    + ", which has made only " + replicaId.lastEvent()
+                    + ": another process acts under this replica ID, or this replica lost its state. Stop one of"
                     + " them, and follow the steps after a restore in the manual. If its storage was restored and it has"
                     + " written since, read what it has written, start it with an empty storage, and write that again");
         }

@@ -26,7 +26,7 @@ import org.crdt4j.replica.message.DescribedMessages;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.Profile;
 import org.crdt4j.replica.message.VersionMark;
-import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.LocalReplicaId;
 import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaCounters;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ public final class Introductions {
     }
 
     private final String name;
-    private final LocalIdentity identity;
+    private final LocalReplicaId replicaId;
     private final Received received;
     private final ReplicaCounters counters;
     private final Replies replies;
@@ -76,14 +76,14 @@ public final class Introductions {
 
     public Introductions(
             String name,
-            LocalIdentity identity,
+            LocalReplicaId replicaId,
             Received received,
             ReplicaCounters counters,
             Replies replies,
             Consumer<List<ClassLayout>> onClasses) {
         this.onClasses = onClasses;
         this.name = name;
-        this.identity = identity;
+        this.replicaId = replicaId;
         this.received = received;
         this.counters = counters;
         this.replies = replies;
@@ -189,15 +189,15 @@ public final class Introductions {
     public UnaryOperator<List<byte[]>> describing() {
         DescribedMessages messages = described == null ? new DescribedMessages(replies.state.codec()) : described;
         described = messages;
-        ReplicaId sender = identity.id();
-        long lastEvent = identity.lastEvent();
+        ReplicaId sender = replicaId.id();
+        long lastEvent = replicaId.lastEvent();
         return batch -> messages.describe(batch, sender, lastEvent);
     }
 
     /* Each message carries the local announcement, since any of them can arrive first. The first one asks for that of the peer. */
     private Iterator<byte[]> enclosing(Iterator<byte[]> answer) {
-        ReplicaId sender = identity.id();
-        long lastEvent = identity.lastEvent();
+        ReplicaId sender = replicaId.id();
+        long lastEvent = replicaId.lastEvent();
         return new Iterator<>() {
             private boolean asks = true;
 
@@ -240,6 +240,6 @@ public final class Introductions {
     }
 
     private byte[] announcement(boolean asks) {
-        return replies.encode(new Message.Capabilities(identity.id(), identity.lastEvent(), own, asks, null));
+        return replies.encode(new Message.Capabilities(replicaId.id(), replicaId.lastEvent(), own, asks, null));
     }
 }

@@ -16,7 +16,7 @@
  *
  * <p>{@code RowJoin} joins the rows of both. {@code Replies} creates messages; a long one is an {@code Answer}, which {@code RowBatch}
  * fills on demand. {@code Claims} checks the versions in messages. Higher packages take part through two interfaces: an
- * {@code IdentityGuard} sees each message first, and a {@code Comparison} gets those about diverged content.
+ * {@code ReplicaIdGuard} sees each message first, and a {@code Comparison} gets those about diverged content.
  *
  * <p>{@code Export} writes the state of one moment: it reads {@code FrozenObjects}, and {@code ExportMessages} packs their rows.
  *

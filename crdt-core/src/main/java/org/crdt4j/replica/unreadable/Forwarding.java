@@ -53,7 +53,7 @@ public final class Forwarding {
         List<Message> missing = messages.missingAt(
                 peerSaw,
                 unfinished,
-                state.identity()::nextAnswer,
+                state.replicaId()::nextAnswer,
                 event -> UnreadableObjects.alone(event, state.objects()));
         /* an empty range would say the same of the other types under the name */
         boolean hasRivals = state.objects().hasRivals(messages.name());

@@ -9,7 +9,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.document.Document;
 import org.crdt4j.internal.CallSize;
 import org.crdt4j.replica.store.Attachments;
-import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.LocalReplicaId;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaSettings;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectLookup {
 
     private final ReplicaSettings settings;
-    private final LocalIdentity identity;
+    private final LocalReplicaId replicaId;
     private final ObjectStore objects;
     private final ValueChecks valueChecks;
     private final UnreadableObjects unreadable;
@@ -31,12 +31,12 @@ public final class ObjectLookup {
 
     public ObjectLookup(
             ReplicaSettings settings,
-            LocalIdentity identity,
+            LocalReplicaId replicaId,
             ObjectStore objects,
             ValueChecks valueChecks,
             UnreadableObjects unreadable) {
         this.settings = settings;
-        this.identity = identity;
+        this.replicaId = replicaId;
         this.objects = objects;
         this.valueChecks = valueChecks;
         this.unreadable = unreadable;
@@ -83,7 +83,7 @@ public final class ObjectLookup {
     }
 
     Admission admission(String object, IntConsumer admitted) {
-        return new Admission(settings.codec().plain(), settings.clock(), identity.id(), object, admitted);
+        return new Admission(settings.codec().plain(), settings.clock(), replicaId.id(), object, admitted);
     }
 
     /** Returns what the handles of the objects share. Needs no lock. */
@@ -115,6 +115,6 @@ public final class ObjectLookup {
 
     /** Begins a transaction. */
     public Draft begin() {
-        return new Draft(settings, identity, this);
+        return new Draft(settings, replicaId, this);
     }
 }

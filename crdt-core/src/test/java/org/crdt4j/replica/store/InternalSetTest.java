@@ -42,11 +42,11 @@ class InternalSetTest {
 
     private void change(Function<AddWinsSet<Object>, Causal<DotMap<Object, DotSet>>> mutator) {
         var entry = numbers.entry(AddWinsSet.<Object>type());
-        long eventBefore = state.identity().lastEvent();
+        long eventBefore = state.replicaId().lastEvent();
         long clockBefore = entry.clock().contiguous(state.id());
-        state.identity().setUpdating(true);
+        state.replicaId().setUpdating(true);
         state.recordLocal(entry, mutator.apply(entry.crdt()), eventBefore, clockBefore);
-        state.identity().setUpdating(false);
+        state.replicaId().setUpdating(false);
         state.visibility().publish();
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>In a full mesh the first push already reaches every replica, and forwarding would be redundant. Nodes therefore announce to which
  * peers they push ({@link LinkMessage.Reach}) before the first push for which this holds, and receivers do not forward to those peers. That
  * push may still get lost, on a link that breaks or works in one direction only. So a moment later each receiver sends a digest to the next
- * receiver in the order of identities, one digest for all pushes of that moment; each receiver is thus compared with another one.
+ * receiver in the order of replica IDs, one digest for all pushes of that moment; each receiver is thus compared with another one.
  *
  * <p>In a large cluster this would still send each delta over every link. There a peer that only pushes known deltas is asked to stop
  * ({@link LinkMessage.Prune}); from then on it announces the identifiers of its deltas in batches ({@link LinkMessage.Have}). The remaining links
@@ -64,7 +64,7 @@ public final class Dissemination {
     /**
      * Starts without peers.
      *
-     * @param self the own identity
+     * @param self the own replica ID
      * @param wake called with each peer whose outbox has something that is to be written now
      * @param send sends a message to a peer ahead of its outbox; returns false if it cannot
      * @param roundTrip the round-trip time to a peer; 0 if unknown

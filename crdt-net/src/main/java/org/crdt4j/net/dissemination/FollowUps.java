@@ -19,7 +19,7 @@ final class FollowUps {
     static final long PAUSE_NANOS = 1_000_000_000;
 
     /**
-     * Each node adds up to this much to the pause, depending on its identity. All nodes receive a push at the same moment, so with equal
+     * Each node adds up to this much to the pause, depending on its replica ID. All nodes receive a push at the same moment, so with equal
      * pauses they would keep comparing at the same moment too.
      */
     static final long SPREAD_NANOS = 100_000_000;
@@ -33,7 +33,7 @@ final class FollowUps {
         pause = PAUSE_NANOS + spread(self);
     }
 
-    /** Returns what a node adds to the pause. Applications may number their replicas, so the identity only seeds it. */
+    /** Returns what a node adds to the pause. Applications may number their replicas, so the replica ID only seeds it. */
     static long spread(ReplicaId self) {
         return new SplittableRandom(self.id()).nextLong(SPREAD_NANOS);
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Binds replicas to certificates. While a replica is present, no other one is accepted with its certificate or its name, so a member cannot
- * act under two identities. A replica keeps its name even when it is absent, so a member cannot take the identity of another. A renewed
+ * act under two replica IDs. A replica keeps its name even when it is absent, so a member cannot take the replica ID of another. A renewed
  * certificate for the same name, and a new incarnation, are accepted. Not thread-safe.
  *
  * <p>Beyond a thousand certificates, the oldest binding is dropped. Each name remembers only its latest replica, so a member that keeps
@@ -38,7 +38,7 @@ public final class Bindings {
      * Checks a peer against the earlier bindings.
      *
      * @param fingerprint the fingerprint of its certificate; null if it has none, which never conflicts
-     * @param peer the identity that it claims
+     * @param peer the replica ID that it claims
      * @return the conflict in words, null if there is none
      */
     public @Nullable String conflict(@Nullable String fingerprint, Identity peer) {

@@ -6,7 +6,7 @@ import org.crdt4j.net.message.Rumour;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tree over all members, which each node computes from the members that it knows. A hash of a member's identity decides its level and its
+ * A tree over all members, which each node computes from the members that it knows. A hash of a member's replica ID decides its level and its
  * position on a ring; its parent is the nearest member of a higher level. A member that joins or leaves thus affects only its neighbours,
  * and nodes that disagree about the members never form a cycle: every path upwards ends.
  */

@@ -24,7 +24,7 @@ final class MemberTable {
 
     private final int limit;
 
-    /** Ordered by identity. */
+    /** Ordered by replica ID. */
     private final List<Rumour> beliefs = new ArrayList<>();
 
     /** The timeouts of the suspects. */
@@ -68,12 +68,12 @@ final class MemberTable {
         return index < 0 ? null : beliefs.get(index);
     }
 
-    /** Returns all states, ordered by identity. */
+    /** Returns all states, ordered by replica ID. */
     List<Rumour> beliefs() {
         return Collections.unmodifiableList(beliefs);
     }
 
-    /** Returns the states of the members that are not retired, ordered by identity. */
+    /** Returns the states of the members that are not retired, ordered by replica ID. */
     List<Rumour> listed() {
         return retired.isEmpty()
                 ? beliefs()
@@ -113,7 +113,7 @@ final class MemberTable {
         return belief != null && belief.state().isPresent();
     }
 
-    /** Returns the monitored members, ordered by identity. */
+    /** Returns the monitored members, ordered by replica ID. */
     List<ReplicaId> watched() {
         return watched.stream().filter(this::isWatched).toList();
     }

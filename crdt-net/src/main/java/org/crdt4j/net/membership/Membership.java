@@ -93,7 +93,7 @@ public final class Membership {
     }
 
     /**
-     * Notes that a peer got a link and has proven its identity.
+     * Notes that a peer got a link and has proven its replica ID.
      *
      * @param dialed whether this node dialed; it then requests the peer's table
      * @param now the time
@@ -396,7 +396,7 @@ public final class Membership {
     /**
      * Returns the known states of the other members, except those that were {@linkplain #forget retired}.
      *
-     * @return the states, ordered by identity
+     * @return the states, ordered by replica ID
      */
     public List<Rumour> others() {
         return table.listed();

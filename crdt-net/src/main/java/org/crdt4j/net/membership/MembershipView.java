@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Merges rumours into the member states that a node knows: decides which rumours to accept, to forward and to refuse. Not thread-safe.
  *
- * <p>A peer is authoritative about itself, because it has proven its identity. Other members can neither rename a linked peer nor have it
+ * <p>A peer is authoritative about itself, because it has proven its replica ID. Other members can neither rename a linked peer nor have it
  * declared dead while it sends messages; such a report at most makes the peer a suspect, so that it receives the report and can refute it.
  */
 final class MembershipView {

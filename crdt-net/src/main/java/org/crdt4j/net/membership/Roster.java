@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The peers with an established link, at most one link each; decides which new links to accept. Not thread-safe.
  *
  * <p>When two nodes dial each other at the same time, both must keep the same one of the two links without negotiation: the one that was
- * dialed by the smaller identity. Of two links in the same direction the later attempt stays, because its dialer has given up the earlier
+ * dialed by the smaller replica ID. Of two links in the same direction the later attempt stays, because its dialer has given up the earlier
  * one. The same holds if a node dials long after a link was established. A link of a restarted peer always replaces that of its previous
  * run. A connection whose dialer still has the earlier link does not get here.
  *
@@ -63,7 +63,7 @@ public final class Roster<L> {
     /**
      * Creates an empty roster.
      *
-     * @param self the identity of this node
+     * @param self the replica ID of this node
      * @param maxPeers how many peers it accepts
      */
     public Roster(Identity self, int maxPeers) {
@@ -113,7 +113,7 @@ public final class Roster<L> {
     /**
      * Returns the link to a peer.
      *
-     * @param peer the identity
+     * @param peer the replica ID
      * @return the link, or null if it has none
      */
     public @Nullable L link(ReplicaId peer) {
@@ -122,7 +122,7 @@ public final class Roster<L> {
     }
 
     /**
-     * Returns the links to all peers, ordered by identity.
+     * Returns the links to all peers, ordered by replica ID.
      *
      * @return a copy
      */
@@ -142,7 +142,7 @@ public final class Roster<L> {
     /**
      * Refuses a peer from now on.
      *
-     * @param peer its identity
+     * @param peer its replica ID
      * @return the links to close
      */
     public List<L> cut(ReplicaId peer) {
@@ -173,7 +173,7 @@ public final class Roster<L> {
     /**
      * Accepts a peer again.
      *
-     * @param peer its identity
+     * @param peer its replica ID
      */
     public void heal(ReplicaId peer) {
         cutIds.remove(peer);
@@ -227,8 +227,8 @@ public final class Roster<L> {
     /**
      * Returns whether a peer was cut off on purpose.
      *
-     * @param peer its identity
-     * @return whether it was cut by identity, by name, or with all peers
+     * @param peer its replica ID
+     * @return whether it was cut by replica ID, by name, or with all peers
      */
     public boolean isCut(ReplicaId peer, String name) {
         return everythingCut || cutIds.contains(peer) || cutNames.contains(name);

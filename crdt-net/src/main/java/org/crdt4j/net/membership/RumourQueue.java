@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * The members whose state is to be gossiped. It holds identities, not rumours: the state is read when it is sent, so the newest one is
+ * The members whose state is to be gossiped. It holds replica IDs, not rumours: the state is read when it is sent, so the newest one is
  * sent, and each member takes one entry. Members that were sent least often come first. Not thread-safe.
  */
 final class RumourQueue {

@@ -137,7 +137,7 @@ public sealed interface LinkMessage {
         /**
          * A member without storage.
          *
-         * @param member its identity
+         * @param member its replica ID
          * @param millis for how long it has been absent
          */
         public record Absence(ReplicaId member, long millis) {}
@@ -211,7 +211,7 @@ public sealed interface LinkMessage {
         /**
          * The farewell of one member.
          *
-         * @param member its identity
+         * @param member its replica ID
          * @param incarnation its incarnation as a member at that time; a greater one shows that it has returned
          * @param hasStorage whether it may restart from a storage
          */

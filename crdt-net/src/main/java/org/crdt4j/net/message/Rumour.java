@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a member as reported by a node, about itself or another.
  *
- * @param replica the identity of the member
+ * @param replica the replica ID of the member
  * @param name its name for people
  * @param address where it listens, as {@code host:port}; {@code :port} if only its peers can see its host; empty if it does not listen
  * @param incarnation increased only by the member itself, to refute wrong reports about it

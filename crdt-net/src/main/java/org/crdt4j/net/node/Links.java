@@ -22,7 +22,7 @@ public final class Links {
     /**
      * Cuts the link to a peer, whether it is linked now or not.
      *
-     * @param peer its identity
+     * @param peer its replica ID
      */
     public void cut(ReplicaId peer) {
         cut(roster -> roster.cut(peer));
@@ -45,7 +45,7 @@ public final class Links {
     /**
      * Ends {@link #cut(ReplicaId)}.
      *
-     * @param peer its identity
+     * @param peer its replica ID
      */
     public void heal(ReplicaId peer) {
         heal(roster -> roster.heal(peer));

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member of the cluster as this node sees it, at one moment. Other nodes may see it differently for a while.
  *
- * @param id the identity with which its node has started. It names the member in {@code retire}, {@code reclaimRights}, {@code transfer} and
- *     {@code rightsByMember}, even if its replica has taken over another identity since
+ * @param id the replica ID with which its node has started. It names the member in {@code retire}, {@code reclaimRights}, {@code transfer} and
+ *     {@code rightsByMember}, even if its replica has taken over another replica ID since
  * @param name its name for people
  * @param address where it listens, as reported by others unless it is linked; null if unknown
  * @param state its state

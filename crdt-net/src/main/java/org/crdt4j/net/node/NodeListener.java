@@ -16,7 +16,7 @@ public interface NodeListener {
     /**
      * Called when a peer is linked.
      *
-     * @param peer its identity
+     * @param peer its replica ID
      * @param name its name for people
      */
     default void linked(ReplicaId peer, String name) {}
@@ -24,7 +24,7 @@ public interface NodeListener {
     /**
      * Called when a peer has lost its link, for whatever reason.
      *
-     * @param peer its identity
+     * @param peer its replica ID
      * @param name its name for people
      */
     default void unlinked(ReplicaId peer, String name) {}

@@ -32,7 +32,7 @@ final class Retiring {
                         .anyMatch(member ->
                                 member.id().equals(holder) && member.state().isPresent())
                 && replica.parts().succession().isUsedBy(gone, holder)) {
-            throw new IllegalStateException(gone + " is the identity of the member " + holder
+            throw new IllegalStateException(gone + " is the replica ID of the member " + holder
                     + ", which is present: stop it first, or wait until members() lists it as dead");
         }
         int before = end;

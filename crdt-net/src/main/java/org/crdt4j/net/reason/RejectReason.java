@@ -26,7 +26,7 @@ public enum RejectReason {
     WRONG_CLUSTER(8),
     /** The node connected to itself, for instance because its own address is in its list of seeds. */
     SELF(9),
-    /** Another process claims the identity of this replica. */
+    /** Another process claims the ID of this replica. */
     DUPLICATE_REPLICA(10),
     /** There is another connection with the same peer, and that one stays. */
     DUPLICATE_LINK(11),
@@ -58,7 +58,7 @@ public enum RejectReason {
     BAD_CERTIFICATE(24),
     /** The other side does not know a shared secret of this node. */
     WRONG_SECRET(25),
-    /** The other side claims an identity other than the one it has proven. */
+    /** The other side claims a replica ID other than the one it has proven. */
     WRONG_IDENTITY(26),
     /** Encrypted bytes were changed, repeated, omitted or reordered in transit. */
     BAD_SEAL(27),
@@ -70,7 +70,7 @@ public enum RejectReason {
     OVER_BUDGET(30),
     /** A report about a member has an incarnation or an address that no correct member can have. */
     ABSURD_RUMOUR(31),
-    /** A report about a member contradicts the identity that the member has proven. */
+    /** A report about a member contradicts the replica ID that the member has proven. */
     FALSE_RUMOUR(32),
     /** A report about a new member, although the node has reached its limit of members. */
     TOO_MANY_MEMBERS(33),

@@ -123,7 +123,7 @@ final class DepartureTest {
         cluster.run(Duration.ofSeconds(1));
         stored.stop(false);
         first.stop(true);
-        assertTrue(cluster.runUntil(() -> first.hasHandedOverIdentity, Duration.ofSeconds(3)));
+        assertTrue(cluster.runUntil(() -> first.hasHandedOverReplicaId, Duration.ofSeconds(3)));
 
         seats.transfer(10, ReplicaId.of(1));
 
@@ -262,7 +262,7 @@ final class DepartureTest {
         job.boundedCounter("seats").increment(10);
         job.parts().succession().handOver(first.replica.id());
         first.stop(false);
-        assertTrue(cluster.runUntil(() -> first.hasHandedOverIdentity, Duration.ofSeconds(1)));
+        assertTrue(cluster.runUntil(() -> first.hasHandedOverReplicaId, Duration.ofSeconds(1)));
 
         Replica closing = first.replica.replica();
         job.deltasSince(closing.version()).forEach(closing::receive);

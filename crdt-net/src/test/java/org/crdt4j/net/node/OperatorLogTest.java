@@ -171,7 +171,7 @@ final class OperatorLogTest {
             assumeTrue(!replica.id().equals(original), "this file system does not number its files");
             assertEquals(
                     1,
-                    log.with(copy + " is a copy of another directory", "takes a new identity")
+                    log.with(copy + " is a copy of another directory", "takes a new replica ID")
                             .size());
         }
     }

@@ -62,7 +62,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     /** The step of an orderly stop that follows the end of the present {@link Departure}. */
     private Runnable afterWait;
 
-    boolean hasHandedOverIdentity;
+    boolean hasHandedOverReplicaId;
 
     /** Whether an orderly stop has begun, so that the application writes no more. */
     boolean isStopping;
@@ -146,7 +146,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
 
     private void handOverIdentities(boolean forGood) {
         if (replica instanceof Participant.Real real) {
-            hasHandedOverIdentity = true;
+            hasHandedOverReplicaId = true;
             Successions.handOver(real.replica(), engine.departure().chooseHeirs(replica.holdings(forGood)), forGood);
         }
     }
@@ -297,7 +297,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
             replica.tick();
             send(end, Data.Kind.DIGEST, replica.digest());
             replica.report()
-                    .filter(report -> !hasHandedOverIdentity)
+                    .filter(report -> !hasHandedOverReplicaId)
                     .ifPresent(report -> send(end, Data.Kind.DIGEST, report));
         } else if (next instanceof Outgoing.Receipt) {
             Receipt receipt =
@@ -363,7 +363,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                     end.other.isIdentityDue = engine.receipts().distance() == 0;
                 } else if (end.isIdentityDue && wasEstablished) {
                     end.isIdentityDue = false;
-                    engine.peers().offerIdentity(end.link);
+                    engine.peers().offerReplicaId(end.link);
                 }
             } catch (RefusedException e) {
                 refusal[0] = e;

@@ -136,13 +136,13 @@ final class DurableStorageTest {
         try (CapturedLog log = new CapturedLog();
                 Replica replica = open(DurableStorage.open(directory, Durability.PROCESS_CRASH))) {
             assertEquals(0, replica.id().incarnation());
-            assertEquals(List.of(), log.with("new identity"));
+            assertEquals(List.of(), log.with("new replica ID"));
         }
         try (CapturedLog log = new CapturedLog();
                 Replica replica = open(DurableStorage.open(killed, Durability.PROCESS_CRASH, ANYWHERE))) {
             assertEquals(
                     1,
-                    log.with(killed + " may lack its last records", "new identity")
+                    log.with(killed + " may lack its last records", "new replica ID")
                             .size(),
                     log::toString);
             assertEquals(1, replica.id().incarnation());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps spaces in a file of Android's own SQLite. Thread-safe.
  *
  * <p>The store is {@linkplain #isExclusive exclusive}: while it is open, the file cannot be opened again, by this process or by another. The file
- * may be restored from a backup or copied to another device while it is closed, since each opening writes under a new identity. After a restore,
+ * may be restored from a backup or copied to another device while it is closed, since each opening writes under a new replica ID. After a restore,
  * the {@linkplain #feed feed} goes on with the next commit, and reports the restored spaces only to a reader that starts at 0.
  *
  * <p><b>If a file is copied before its first sign-in, only one of the copies may sign in.</b> Otherwise the server gets their common changes
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After a restore, a client gets what it lacks, and sends what the backup had not sent. The old phone may stay in use.
  *
- * <p>Without a server, the rights of a bounded counter stay with the identities of earlier starts. Call its {@code requestRights} to get
+ * <p>Without a server, the rights of a bounded counter stay with the replica IDs of earlier starts. Call its {@code requestRights} to get
  * them from the file, and {@code decrement} when that has returned true.
  */
 public final class AndroidStore implements Store {
@@ -82,13 +82,13 @@ public final class AndroidStore implements Store {
     }
 
     @Override
-    public Optional<Lease> lease(long identity, Duration duration) {
-        return database.use(() -> pool.take(identity, duration, true)).map(FileLease::new);
+    public Optional<Lease> lease(long replicaId, Duration duration) {
+        return database.use(() -> pool.take(replicaId, duration, true)).map(FileLease::new);
     }
 
     @Override
-    public Optional<Lease> leaseIfEnded(long identity, Duration duration) {
-        return database.use(() -> pool.take(identity, duration, false)).map(FileLease::new);
+    public Optional<Lease> leaseIfEnded(long replicaId, Duration duration) {
+        return database.use(() -> pool.take(replicaId, duration, false)).map(FileLease::new);
     }
 
     @Override
@@ -238,7 +238,7 @@ public final class AndroidStore implements Store {
 
         @Override
         public long identity() {
-            return claim.identity;
+            return claim.replicaId;
         }
 
         @Override
@@ -257,7 +257,7 @@ public final class AndroidStore implements Store {
             }
             for (Append append : batch) {
                 if (!append.changes().isEmpty() && heads.containsKey(append.space())) {
-                    listeners.forEach(listener -> listener.changed(append.space(), tag, claim.identity));
+                    listeners.forEach(listener -> listener.changed(append.space(), tag, claim.replicaId));
                 }
             }
             return heads;
@@ -270,7 +270,7 @@ public final class AndroidStore implements Store {
                 if (head.generation() == append.generation()) {
                     append.marks().forEach((name, value) -> marks.set(append.space(), name, value));
                     if (!append.changes().isEmpty()) {
-                        pool.record(claim.identity);
+                        pool.record(claim.replicaId);
                         head = logs.append(append.space(), head, append.changes(), tag);
                     }
                     heads.put(append.space(), head);

@@ -10,23 +10,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The identities of a file. The caller has the database to itself.
+ * The replica IDs of a file. The caller has the database to itself.
  *
- * <p>Android may restore a backup at any start, and does not say so. Others may then know later events of an identity than the file has. So each
- * opening starts with a new identity, and gives out an earlier one only to a caller that names it. The file has the identities that have
- * appended changes, since a client has to recognise their events when its user signs in. Who holds an identity is only in memory.
+ * <p>Android may restore a backup at any start, and does not say so. Others may then know later events of a replica ID than the file has. So each
+ * opening starts with a new replica ID, and gives out an earlier one only to a caller that names it. The file has the replica IDs that have
+ * appended changes, since a client has to recognise their events when its user signs in. Who holds a replica ID is only in memory.
  */
 final class Pool {
 
-    /** One holder of an identity. */
+    /** One holder of a replica ID. */
     static final class Claim {
-        final long identity;
+        final long replicaId;
         private final Duration duration;
         private long renewedNanos = System.nanoTime();
         private boolean hasEnded;
 
-        private Claim(long identity, Duration duration) {
-            this.identity = identity;
+        private Claim(long replicaId, Duration duration) {
+            this.replicaId = replicaId;
             this.duration = duration;
         }
 
@@ -48,7 +48,7 @@ final class Pool {
     private final Database database;
     private final SecureRandom random;
 
-    /* the last claim of each identity that has had one since the file was opened */
+    /* the last claim of each replica ID that has had one since the file was opened */
     private final Map<Long, Claim> claims = new LinkedHashMap<>();
     private final Set<Long> created = new HashSet<>();
 
@@ -59,35 +59,35 @@ final class Pool {
 
     Claim takeAny(Duration duration) {
         for (Claim claim : claims.values()) {
-            if (created.contains(claim.identity) && (claim.hasEnded || claim.hasExpired())) {
-                return claim(claim.identity, duration);
+            if (created.contains(claim.replicaId) && (claim.hasEnded || claim.hasExpired())) {
+                return claim(claim.replicaId, duration);
             }
         }
-        long identity = random.nextLong() | 1;
-        created.add(identity);
-        return claim(identity, duration);
+        long replicaId = random.nextLong() | 1;
+        created.add(replicaId);
+        return claim(replicaId, duration);
     }
 
-    Optional<Claim> take(long identity, Duration duration, boolean takesExpired) {
-        Claim last = claims.get(identity);
+    Optional<Claim> take(long replicaId, Duration duration, boolean takesExpired) {
+        Claim last = claims.get(replicaId);
         boolean isFree = last == null
-                ? database.number("select count(*) from identity where id = ?", identity) > 0
+                ? database.number("select count(*) from identity where id = ?", replicaId) > 0
                 : last.hasEnded || (takesExpired && last.hasExpired());
-        return isFree ? Optional.of(claim(identity, duration)) : Optional.empty();
+        return isFree ? Optional.of(claim(replicaId, duration)) : Optional.empty();
     }
 
-    private Claim claim(long identity, Duration duration) {
-        Claim claim = new Claim(identity, duration);
-        Claim before = claims.put(identity, claim);
+    private Claim claim(long replicaId, Duration duration) {
+        Claim claim = new Claim(replicaId, duration);
+        Claim before = claims.put(replicaId, claim);
         if (before != null) {
             before.end();
         }
         return claim;
     }
 
-    /** Records an identity, in the transaction that appends its changes. */
-    void record(long identity) {
-        database.execute("insert or ignore into identity values (?)", identity);
+    /** Records a replica ID, in the transaction that appends its changes. */
+    void record(long replicaId) {
+        database.execute("insert or ignore into identity values (?)", replicaId);
     }
 
     Set<Long> identities() {

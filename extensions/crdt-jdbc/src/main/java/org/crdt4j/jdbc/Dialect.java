@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 interface Dialect {
 
     /**
-     * What one attempt to commit expects of the row of its identity. The row must have this holder token, and a commit count from
+     * What one attempt to commit expects of the row of its replica ID. The row must have this holder token, and a commit count from
      * {@code confirmed} to below {@code attempt}. A lower count shows a restore, and a higher one shows that this attempt was overtaken.
      *
      * @param lineage of the database when the lease was taken
      * @param confirmed the commit count after the last commit that is known to have succeeded
      * @param attempt the commit count that this attempt writes
      */
-    record Claim(long identity, long holderToken, String lineage, long confirmed, long attempt) {}
+    record Claim(long replicaId, long holderToken, String lineage, long confirmed, long attempt) {}
 
     /** How many changed spaces get their numbers in the feed at a time. */
     int FEED_STEP = 1000;

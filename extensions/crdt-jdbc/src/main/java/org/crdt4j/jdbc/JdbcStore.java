@@ -211,19 +211,19 @@ public final class JdbcStore implements Store {
     }
 
     @Override
-    public Optional<Lease> lease(long identity, Duration duration) {
-        return call("take a lease", ready -> JdbcLease.take(ready, listeners, identity, true, duration));
+    public Optional<Lease> lease(long replicaId, Duration duration) {
+        return call("take a lease", ready -> JdbcLease.take(ready, listeners, replicaId, true, duration));
     }
 
     @Override
-    public Optional<Lease> leaseIfEnded(long identity, Duration duration) {
-        return call("take a lease", ready -> JdbcLease.take(ready, listeners, identity, false, duration));
+    public Optional<Lease> leaseIfEnded(long replicaId, Duration duration) {
+        return call("take a lease", ready -> JdbcLease.take(ready, listeners, replicaId, false, duration));
     }
 
     @Override
     public Set<Long> identities() {
         return Set.copyOf(query(
-                "read the identities",
+                "read the replica IDs",
                 session -> session.query("select id from crdt_identity", row -> row.getLong(1))));
     }
 

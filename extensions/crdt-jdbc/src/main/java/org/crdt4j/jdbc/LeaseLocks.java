@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows which leases on a file of SQLite belong to running processes: each locks one byte of a file beside it, and the system unlocks that
- * when the process ends. So a program that was killed gets its identity back at once. A wrong answer fences a process, but loses nothing
+ * when the process ends. So a program that was killed gets its replica ID back at once. A wrong answer fences a process, but loses nothing
  * that was confirmed.
  *
  * <p>The bytes after those of the leases show who has spaces open. A device locks all of them, and any other program a random one.

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param epochId the {@link Epoch} of the writer
  * @param event the writer's last event number in this record or its bundle
- * @param identity set only in a record that begins an epoch
+ * @param replicaId set only in a record that begins an epoch
  */
 record ChangeKey(
-        Kind kind, int epochId, long event, @Nullable ReplicaId identity) {
+        Kind kind, int epochId, long event, @Nullable ReplicaId replicaId) {
 
     enum Kind {
         /** Written by a newer release, or by another program; see {@link #mayBeOfLaterRelease}. */
@@ -51,12 +51,12 @@ record ChangeKey(
         return key.array();
     }
 
-    static byte[] ofEpoch(ReplicaId identity, int epochId) {
+    static byte[] ofEpoch(ReplicaId replicaId, int epochId) {
         return ByteBuffer.allocate(EPOCH_BYTES)
                 .put(EPOCH)
                 .putInt(epochId)
-                .putLong(identity.id())
-                .putInt(identity.incarnation())
+                .putLong(replicaId.id())
+                .putInt(replicaId.incarnation())
                 .array();
     }
 

@@ -29,7 +29,7 @@ final class EpochNotes {
 
     static ProducerRecord<byte[], byte[]> recordOf(TopicLayout layout, int partition, Epoch epoch) {
         var record = new ProducerRecord<byte[], byte[]>(
-                layout.states(), partition, null, ChangeKey.ofEpoch(epoch.identity(), epoch.id()));
+                layout.states(), partition, null, ChangeKey.ofEpoch(epoch.replicaId(), epoch.id()));
         record.headers()
                 .add(
                         HEADER,
@@ -48,10 +48,10 @@ final class EpochNotes {
         }
         ByteBuffer place = ByteBuffer.wrap(header.value());
         ChangeKey key = ChangeKey.parse(record.value());
-        ReplicaId identity = key.identity();
-        if (place.getLong() == topicIds && identity != null) { // a copy of the topics has other offsets
+        ReplicaId replicaId = key.replicaId();
+        if (place.getLong() == topicIds && replicaId != null) { // a copy of the topics has other offsets
             long offset = place.getLong();
-            byOffset.put(offset, new Epoch(offset, identity, key.epochId()));
+            byOffset.put(offset, new Epoch(offset, replicaId, key.epochId()));
         }
     }
 
@@ -67,7 +67,7 @@ final class EpochNotes {
             if (epoch == null) {
                 return null;
             }
-            epochIds.put(epoch.identity(), epoch.id());
+            epochIds.put(epoch.replicaId(), epoch.id());
         }
         return marker.at(firstChange, epochIds);
     }

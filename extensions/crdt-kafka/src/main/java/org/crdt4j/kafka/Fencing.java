@@ -10,7 +10,7 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * Decides which changes of a shard are valid: those whose {@link Epoch} is the newest of its identity at their offset. All
+ * Decides which changes of a shard are valid: those whose {@link Epoch} is the newest of its replica ID at their offset. All
  * readers decide alike, so the writes of a zombie process are ignored everywhere, and the next epoch can reuse their event
  * numbers. Not thread-safe.
  */
@@ -35,20 +35,20 @@ final class Fencing {
     void add(Epoch epoch) {
         /* In this order, the call can be repeated after an error at any point. */
         later.add(epoch);
-        Integer before = newest.get(epoch.identity());
+        Integer before = newest.get(epoch.replicaId());
         if (before != null) {
             valid.remove(before);
         }
         valid.add(epoch.id());
-        newest.put(epoch.identity(), epoch.id());
+        newest.put(epoch.replicaId(), epoch.id());
     }
 
     boolean isNewest(int epochId) {
         return valid.contains(epochId);
     }
 
-    boolean isNewest(ReplicaId identity, int epochId) {
-        Integer present = newest.get(identity);
+    boolean isNewest(ReplicaId replicaId, int epochId) {
+        Integer present = newest.get(replicaId);
         return present != null && present == epochId;
     }
 
@@ -59,7 +59,7 @@ final class Fencing {
         later.removeIf(epoch -> {
             boolean isBefore = epoch.offset() < offset;
             if (isBefore) {
-                settled.put(epoch.identity(), epoch.id());
+                settled.put(epoch.replicaId(), epoch.id());
             }
             return isBefore;
         });

@@ -43,7 +43,7 @@ final class Gaps {
         if (!marker.hasStates()) {
             return beginsWithStray && !strays.isEmpty();
         }
-        /* an identity whose epoch of the marker begins in the log may have an earlier one there, which the states cover */
+        /* a replica ID whose epoch of the marker begins in the log may have an earlier one there, which the states cover */
         return strays.size() > begun.stream().filter(ofMarker::contains).count();
     }
 }

@@ -10,7 +10,7 @@ import org.apache.kafka.common.header.Headers;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * The names of the instances that have opened a shard, for the log; an identity is only a hash of its name. An epoch record has the name in a
+ * The names of the instances that have opened a shard, for the log; a replica ID is only a hash of its name. An epoch record has the name in a
  * header, and a marker repeats those of the holders of rights. Thread-safe.
  */
 final class InstanceNames {
@@ -19,7 +19,7 @@ final class InstanceNames {
 
     private final Map<ReplicaId, String> names = new ConcurrentHashMap<>();
 
-    static ReplicaId identityOf(String name) {
+    static ReplicaId replicaIdOf(String name) {
         return ReplicaId.of(TopicLayout.hashOf(name));
     }
 
@@ -27,10 +27,10 @@ final class InstanceNames {
         headers.add(HEADER, name.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Adds the known names of some identities. */
-    void addTo(Headers headers, Set<ReplicaId> identities) {
-        names.forEach((identity, name) -> {
-            if (identities.contains(identity)) {
+    /** Adds the known names of some replica IDs. */
+    void addTo(Headers headers, Set<ReplicaId> replicaIds) {
+        names.forEach((replicaId, name) -> {
+            if (replicaIds.contains(replicaId)) {
                 addTo(headers, name);
             }
         });
@@ -40,13 +40,13 @@ final class InstanceNames {
         for (Header header : headers.headers(HEADER)) {
             if (header.value() != null) {
                 String name = new String(header.value(), StandardCharsets.UTF_8);
-                names.put(identityOf(name), name);
+                names.put(replicaIdOf(name), name);
             }
         }
     }
 
-    String describe(ReplicaId identity) {
-        String name = names.get(identity);
+    String describe(ReplicaId replicaId) {
+        String name = names.get(replicaId);
         return name == null ? "an instance whose name is not known" : "the instance '" + name + "'";
     }
 }

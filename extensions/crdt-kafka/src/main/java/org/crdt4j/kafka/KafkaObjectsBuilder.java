@@ -110,7 +110,7 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Configures the replica of each open shard, for example its {@link ReplicaBuilder#retention}. The shard sets its identity and storage.
+     * Configures the replica of each open shard, for example its {@link ReplicaBuilder#retention}. The shard sets its replica ID and storage.
      *
      * @param configuration called at {@link #open}, and for each shard that is opened
      */

@@ -20,7 +20,7 @@ import org.crdt4j.crdt.WireOutput;
  * @param shards the number of shards
  * @param next the offset of the first change that may not be covered
  * @param leaderEpoch of the last covered change, by which a broker detects truncation; -1 if there is none
- * @param epochIds the current {@link Epoch} of each identity at that offset
+ * @param epochIds the current {@link Epoch} of each replica ID at that offset
  * @param base the offset of the last full state in the topic of states; -1 if there is none
  * @param baseBytes its size
  * @param incrementBytes the size of the increments after it
@@ -53,8 +53,8 @@ record Marker(
             out.writeCount(marker.next);
             out.writeCount(marker.leaderEpoch + 1L);
             out.writeSize(marker.epochIds.size());
-            marker.epochIds.forEach((identity, epochId) -> {
-                out.writeReplica(identity);
+            marker.epochIds.forEach((replicaId, epochId) -> {
+                out.writeReplica(replicaId);
                 out.writeCount(epochId);
             });
             out.writeCount(marker.base + 1);

@@ -40,7 +40,7 @@ final class Outbox {
     private final String topic;
     private final RenewedClient<Producer<byte[], byte[]>> producers;
     private final Replica replica;
-    private final ReplicaId identity;
+    private final ReplicaId replicaId;
     private final int epochId;
 
     /* null unless objects have a time to live */
@@ -89,11 +89,11 @@ final class Outbox {
         this.producers = producers;
         this.producer = producers.get();
         this.replica = replica;
-        this.identity = replica.id();
+        this.replicaId = replica.id();
         this.epochId = epochId;
         this.clock = clock;
         this.wakeWriter = wakeWriter;
-        taken = replica.version().get(identity);
+        taken = replica.version().get(replicaId);
         confirmations = new Confirmations(taken, receipts);
     }
 
@@ -130,7 +130,7 @@ final class Outbox {
 
     /** Finds the changes that an error has kept from the log, although no later change shows it. To be called about once a second. */
     void checkForLostChanges() {
-        long made = replica.version().get(identity);
+        long made = replica.version().get(replicaId);
         synchronized (sendLock) {
             useNewestProducer();
         }
@@ -147,8 +147,8 @@ final class Outbox {
         if (stopped || event.last() <= taken) {
             return false;
         }
-        boolean follows = event.first() <= taken + 1 && event.origin().equals(identity);
-        if (event.last() > keptUpTo && event.isWhole() && event.origin().equals(identity)) {
+        boolean follows = event.first() <= taken + 1 && event.origin().equals(replicaId);
+        if (event.last() > keptUpTo && event.isWhole() && event.origin().equals(replicaId)) {
             kept.add(event);
             keptUpTo = event.last();
         }
@@ -258,11 +258,11 @@ final class Outbox {
             from = confirmations.confirmed();
         }
         VersionVector version = replica.version();
-        long last = version.get(identity);
+        long last = version.get(replicaId);
         VersionVector since = lost == null ? lowered(version, from) : lost;
         Iterator<byte[]> messages =
                 inbox.betweenRecords(inbox.paused(() -> ReplicaClasses.uncheckedMessagesSince(replica, since)));
-        byte[] epochKey = lost == null ? null : ChangeKey.ofEpoch(identity, epochId); // it may have been truncated too
+        byte[] epochKey = lost == null ? null : ChangeKey.ofEpoch(replicaId, epochId); // it may have been truncated too
         writer.write(partition, epochKey, ChangeKey.ofChange(epochId, last), messages);
         synchronized (sendLock) {
             byte[] _ = pack.take(); // the bundle has these changes
@@ -321,7 +321,7 @@ final class Outbox {
     private VersionVector lowered(VersionVector version, long event) {
         Map<ReplicaId, Long> entries = new HashMap<>();
         version.forEach((origin, number) -> {
-            long known = origin.equals(identity) ? event : number;
+            long known = origin.equals(replicaId) ? event : number;
             if (known > 0) {
                 entries.put(origin, known);
             }
@@ -347,12 +347,12 @@ final class Outbox {
 
     /** Returns a future that completes when all local changes so far are confirmed. */
     CompletableFuture<Void> confirmation() {
-        return confirmations.of(replica.version().get(identity));
+        return confirmations.of(replica.version().get(replicaId));
     }
 
     /** Returns whether all local changes are confirmed. */
     boolean isConfirmed() {
-        return replica.version().get(identity) <= confirmations.confirmed();
+        return replica.version().get(replicaId) <= confirmations.confirmed();
     }
 
     /** Returns the number of unconfirmed local events. */

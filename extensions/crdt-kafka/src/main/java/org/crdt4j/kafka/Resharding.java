@@ -21,7 +21,7 @@ import org.crdt4j.spaces.replica.host.ReplicaHost;
 /** Copies all objects to new topics with another number of shards, one shard of the source at a time. */
 final class Resharding {
 
-    /* Each shard numbers the events of an identity from 1, so the states of two shards cannot be joined. A shard can be split, though:
+    /* Each shard numbers the events of a replica ID from 1, so the states of two shards cannot be joined. A shard can be split, though:
      * each part keeps its version. With a multiple of the number of shards, every new shard is such a part. Otherwise the values are
      * written again, as changes of the target. */
 

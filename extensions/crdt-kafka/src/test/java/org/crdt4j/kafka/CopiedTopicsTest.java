@@ -169,7 +169,7 @@ final class CopiedTopicsTest {
         assertRefused(
                 restore(
                         changes.stream()
-                                .filter(record -> ChangeKey.parse(record.key()).identity() == null)
+                                .filter(record -> ChangeKey.parse(record.key()).replicaId() == null)
                                 .toList(),
                         states),
                 "lacks changes");

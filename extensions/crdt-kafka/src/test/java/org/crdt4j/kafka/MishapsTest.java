@@ -111,7 +111,7 @@ final class MishapsTest {
         long later;
         try (KafkaObjects a = builder("a").open()) {
             count(a, 1);
-            int epoch = a.engine().stateWriter.write(0).epochIds().get(InstanceNames.identityOf("a"));
+            int epoch = a.engine().stateWriter.write(0).epochIds().get(InstanceNames.replicaIdOf("a"));
             count(a, 1);
             later = send(
                     ".changes",

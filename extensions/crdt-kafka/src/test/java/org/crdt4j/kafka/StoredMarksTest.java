@@ -120,9 +120,9 @@ final class StoredMarksTest {
 
     private void check(Uuid topicId, Replica replica) {
         var sold = replica.operations("sold", OpGrowOnlyCounter.type());
-        try (var identity =
+        try (var replicaId =
                 new TopicIdentity(new CountedLog(topic, topic, topic), sold, () -> Optional.of(topicId), () -> 0)) {
-            identity.check(true);
+            replicaId.check(true);
         }
     }
 

@@ -105,7 +105,7 @@ public final class LostChangesException extends RuntimeException {
 
     private static String describe(Reason reason) {
         return switch (reason) {
-            case FENCED -> "this process has lost its identity";
+            case FENCED -> "this process has lost its replica ID";
             case DELETED -> "the space was deleted";
             case REVOKED -> "the user may no longer read the space";
             case CLOSED -> "the store did not confirm them before the spaces were closed";

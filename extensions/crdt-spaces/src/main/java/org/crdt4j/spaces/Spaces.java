@@ -175,7 +175,7 @@ public final class Spaces implements AutoCloseable {
     }
 
     /**
-     * Waits until all changes are stored, gives the identity back and closes the store. That includes the edits that Kotlin's {@code edit}
+     * Waits until all changes are stored, gives the replica ID back and closes the store. That includes the edits that Kotlin's {@code edit}
      * and {@code submit} have yet to make. It also waits for the calls of {@link
      * SpacesBuilder#onLost}. Handles throw from then on. A further call only waits for the first one, unless it comes from a
      * listener or from {@code onLost}.

@@ -13,7 +13,7 @@ package org.crdt4j.spaces;
  * @param commits commits with changes, each for one or more spaces
  * @param snapshots snapshots that this process has stored
  * @param failures failed attempts of background work, which is tried again
- * @param fences how often this process has lost its identity
+ * @param fences how often this process has lost its replica ID
  * @param losses how often unconfirmed changes of a space were dropped, see {@link SpacesBuilder#onLost}, or a failover or a restore has lost
  *     confirmed ones that this process could not store again
  */

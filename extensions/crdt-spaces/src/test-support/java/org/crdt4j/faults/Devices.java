@@ -155,12 +155,12 @@ public final class Devices implements AutoCloseable {
 
     /** Like {@link #backup}, but with the same identities, as a disk image has. They are all free. */
     public static MemoryStore image(Store store) {
-        Deque<Long> identities = new ArrayDeque<>(new TreeSet<>(store.identities()));
+        Deque<Long> replicaIds = new ArrayDeque<>(new TreeSet<>(store.identities()));
         SplittableRandom tags = new SplittableRandom();
         MemoryStore copy = new MemoryStore(
-                InstantSource.system(), () -> identities.isEmpty() ? tags.nextLong() : identities.remove());
+                InstantSource.system(), () -> replicaIds.isEmpty() ? tags.nextLong() : replicaIds.remove());
         List<Store.Lease> leases = new ArrayList<>();
-        while (!identities.isEmpty()) {
+        while (!replicaIds.isEmpty()) {
             leases.add(copy.lease(Duration.ofDays(1)));
         }
         leases.forEach(Store.Lease::release);

@@ -34,7 +34,7 @@ record SpacesMeters(Spaces spaces, @Nullable LateChangeEvents lateChanges) imple
         counter("snapshots", "Stored snapshots", SpacesStats::snapshots).register(registry);
         counter("failures", "Failed attempts of background work", SpacesStats::failures)
                 .register(registry);
-        counter("fences", "Losses of the identity", SpacesStats::fences).register(registry);
+        counter("fences", "Losses of the replica ID", SpacesStats::fences).register(registry);
         counter("losses", "Times that unconfirmed changes were dropped", SpacesStats::losses)
                 .register(registry);
         if (lateChanges != null) {

@@ -37,7 +37,7 @@ public final class Event<O> {
     /**
      * Returns the replica that performed the operation.
      *
-     * @return its identity
+     * @return its replica ID
      */
     public ReplicaId origin() {
         return origin;

@@ -64,7 +64,7 @@ public final class Member<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return object;
     }
 
-    /** Returns the identity of the replica. */
+    /** Returns the ID of the replica. */
     public ReplicaId id() {
         return surroundings.id;
     }

@@ -27,7 +27,7 @@ final class TwinCluster implements AutoCloseable {
     /** A running replica, its user, and its storage. */
     record Node(Replica replica, TwinLaws.User user, InMemoryStorage disk) {}
 
-    private final SplittableRandom identities;
+    private final SplittableRandom replicaIds;
     private final Function<Replica, ? extends TwinLaws.User> users;
     private final Consumer<ReplicaBuilder> settings;
     private final boolean hasUpkeep;
@@ -39,7 +39,7 @@ final class TwinCluster implements AutoCloseable {
             Function<Replica, ? extends TwinLaws.User> users,
             Consumer<ReplicaBuilder> settings,
             boolean hasUpkeep) {
-        this.identities = new SplittableRandom(seed);
+        this.replicaIds = new SplittableRandom(seed);
         this.users = users;
         this.settings = settings;
         this.hasUpkeep = hasUpkeep;
@@ -62,7 +62,7 @@ final class TwinCluster implements AutoCloseable {
         ReplicaBuilder builder = Replica.builder("replica-" + opened.size());
         settings.accept(builder);
         Replica replica = builder.storage(storage)
-                .random(identities.split())
+                .random(replicaIds.split())
                 .time(() -> Instant.ofEpochMilli(START + millis))
                 .ticker(() -> millis * 1_000_000)
                 .open();
@@ -114,7 +114,7 @@ final class TwinCluster implements AutoCloseable {
             reaction.replies().forEachRemaining(replies::add);
         } catch (StaleReplicaException retired) {
             return List
-                    .of(); // the sender takes a new identity with the next answer; any other cause keeps the versions
+                    .of(); // the sender takes a new replica ID with the next answer; any other cause keeps the versions
             // different
         }
         return replies;

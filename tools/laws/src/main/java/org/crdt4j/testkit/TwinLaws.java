@@ -12,7 +12,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 
 /**
- * Checks that the upkeep of replicas never changes a value. Each random history is played twice, with the same identities and the same
+ * Checks that the upkeep of replicas never changes a value. Each random history is played twice, with the same replica IDs and the same
  * virtual clock: once with compaction, and once without any. Both have to show the same values.
  *
  * <pre>{@code
@@ -71,7 +71,7 @@ public final class TwinLaws {
     /**
      * Returns the same check for replicas with more settings, such as a codec, types of your own, or {@code forgetAfter}.
      *
-     * @param more must not set the identity, the clocks or the storage
+     * @param more must not set the replica ID, the clocks or the storage
      */
     public TwinLaws replicas(Consumer<ReplicaBuilder> more) {
         return new TwinLaws(users, configuration.andThen(more), absence);

@@ -21,7 +21,7 @@ public final class SilentHolders {
     /**
      * Returns a warning for the log, unless there has just been one or no other replica has rights.
      *
-     * @param names returns what an operator calls the holder of an identity
+     * @param names returns what an operator calls the holder of a replica ID
      * @param remedy says how a holder is made to answer
      */
     public Optional<String> warning(Replica replica, String counter, Function<ReplicaId, String> names, String remedy) {
@@ -46,7 +46,7 @@ public final class SilentHolders {
                 + ") of the counter, which gives its rights to this process");
     }
 
-    private static String asCode(ReplicaId identity) {
-        return "new ReplicaId(0x" + Long.toHexString(identity.id()) + "L, " + identity.incarnation() + ")";
+    private static String asCode(ReplicaId replicaId) {
+        return "new ReplicaId(0x" + Long.toHexString(replicaId.id()) + "L, " + replicaId.incarnation() + ")";
     }
 }

@@ -40,7 +40,7 @@ public final class Unconfirmed {
      * @param number the number of the last change, for {@link #confirm}
      * @param runs in the order in which they are to be applied
      * @param authors all who have made these changes, also those whose events were folded into a run without an author
-     * @param lastOrigin the identity of the last local event among them; null if there is none
+     * @param lastOrigin the replica ID of the last local event among them; null if there is none
      * @param lastEvent the number of that event
      */
     public record Batch(
@@ -102,7 +102,7 @@ public final class Unconfirmed {
     @GuardedBy("this")
     private long lastNumber;
 
-    /* for each identity under which the replica has written, the last event that the log has */
+    /* for each replica ID under which the replica has written, the last event that the log has */
     @GuardedBy("this")
     private Map<ReplicaId, Long> stored = Map.of();
 
@@ -155,19 +155,19 @@ public final class Unconfirmed {
         isClosed = true;
     }
 
-    /** Records up to which event the log has those of an identity, before the replica resumes it. */
-    public synchronized void setStored(ReplicaId identity, long event) {
-        if (stored.isEmpty() || (stored.size() == 1 && stored.containsKey(identity))) {
-            stored = Map.of(identity, event);
+    /** Records up to which event the log has those of a replica ID, before the replica resumes it. */
+    public synchronized void setStored(ReplicaId replicaId, long event) {
+        if (stored.isEmpty() || (stored.size() == 1 && stored.containsKey(replicaId))) {
+            stored = Map.of(replicaId, event);
         } else {
             stored = new HashMap<>(stored);
-            stored.put(identity, event);
+            stored.put(replicaId, event);
         }
     }
 
-    /** Returns the last event of one of the replica's own identities that the log is known to have. */
-    public synchronized long lastStored(ReplicaId identity) {
-        return stored.getOrDefault(identity, 0L);
+    /** Returns the last event of one of the replica's own replica IDs that the log is known to have. */
+    public synchronized long lastStored(ReplicaId replicaId) {
+        return stored.getOrDefault(replicaId, 0L);
     }
 
     /** Names the author of the event that the calling thread is making. It must hold the lock of the replica. */
@@ -314,9 +314,9 @@ public final class Unconfirmed {
     }
 
     @GuardedBy("this")
-    private void own(ReplicaId identity) {
-        if (!stored.containsKey(identity)) {
-            setStored(identity, 0);
+    private void own(ReplicaId replicaId) {
+        if (!stored.containsKey(replicaId)) {
+            setStored(replicaId, 0);
         }
     }
 
@@ -328,9 +328,9 @@ public final class Unconfirmed {
 
     /* The fold has an author only if one user has made all its events. */
     private void fold() {
-        ReplicaId identity = replica.id();
-        List<byte[]> messages = ReplicaClasses.uncheckedDeltasSince(replica, versionInLog(identity, replica.version()));
-        long lastEvent = replica.version().get(identity);
+        ReplicaId replicaId = replica.id();
+        List<byte[]> messages = ReplicaClasses.uncheckedDeltasSince(replica, versionInLog(replicaId, replica.version()));
+        long lastEvent = replica.version().get(replicaId);
         beforeWriter.run();
         synchronized (this) {
             if (keepsEvents && !needsFold && (localBytes() <= foldBytes || isWorthKeeping(localBytes(), messages))) {
@@ -356,7 +356,7 @@ public final class Unconfirmed {
             }
             if (!authors.isEmpty()) {
                 String author = authors.size() == 1 ? authors.iterator().next() : null;
-                folded.add(new Numbered(++number, new Change(identity, lastEvent, new Run(author, messages), users)));
+                folded.add(new Numbered(++number, new Change(replicaId, lastEvent, new Run(author, messages), users)));
             }
             changes = folded; // only now, so that a lack of heap loses no change
             lastNumber = number;
@@ -369,8 +369,8 @@ public final class Unconfirmed {
     }
 
     /* All events of other replicas have come from the log, or precede the fold in it. */
-    private synchronized VersionVector versionInLog(ReplicaId identity, VersionVector version) {
-        own(identity);
+    private synchronized VersionVector versionInLog(ReplicaId replicaId, VersionVector version) {
+        own(replicaId);
         Map<ReplicaId, Long> entries = new HashMap<>();
         for (ReplicaId origin : version.origins()) {
             long known = stored.getOrDefault(origin, version.get(origin));

@@ -35,7 +35,7 @@ final class Backlog {
     /** The events that a server has stored. */
     final VersionVector confirmed;
 
-    /** The work whose entries are held back under an identity of their own, or are discarded and still in the space. */
+    /** The work whose entries are held back under a replica ID of their own, or are discarded and still in the space. */
     final List<Work> held;
 
     /** The other entries, in their order; none if they are known only as a state. */
@@ -103,14 +103,14 @@ final class Backlog {
 
     /** Returns the entries of all held-back work, in their order; none if some are known only as a state. */
     List<Entry> heldEntries() {
-        heldEntries = heldEntries == null ? entriesBeyond(without(identitiesOf(held))) : heldEntries;
+        heldEntries = heldEntries == null ? entriesBeyond(without(replicaIdsOf(held))) : heldEntries;
         return heldEntries;
     }
 
     /** Returns the entries of some held-back work. */
     List<Entry> entriesOf(Work work) {
         return heldEntries().stream()
-                .filter(entry -> entry.origin().equals(work.identity()))
+                .filter(entry -> entry.origin().equals(work.replicaId()))
                 .toList();
     }
 
@@ -131,11 +131,11 @@ final class Backlog {
                                 confirmed, origin -> track.client.device.key().owns(track.space, origin));
     }
 
-    /** Returns the present version of the space, without the unconfirmed events of some identities. */
-    VersionVector without(Set<ReplicaId> identities) {
+    /** Returns the present version of the space, without the unconfirmed events of some replica IDs. */
+    VersionVector without(Set<ReplicaId> replicaIds) {
         Map<ReplicaId, Long> last = new HashMap<>();
         loaded.replica().version().forEach(last::put);
-        identities.forEach(identity -> last.put(identity, confirmed.get(identity)));
+        replicaIds.forEach(replicaId -> last.put(replicaId, confirmed.get(replicaId)));
         last.values().removeIf(event -> event == 0);
         return VersionVector.copyOf(last);
     }
@@ -157,7 +157,7 @@ final class Backlog {
     }
 
     private static boolean buildsOn(Entry entry, Work work) {
-        return entry.buildsOn().contains(work.identity())
+        return entry.buildsOn().contains(work.replicaId())
                 && !Collections.disjoint(entry.objects(), work.objects())
                 && !work.base().covers(lastEventsOf(entry.events()));
     }
@@ -167,14 +167,14 @@ final class Backlog {
         Verdicts<SyncReason> verdicts = new Verdicts<>();
         for (Work work : held) {
             if (work.isDiscarded()) {
-                verdicts.discard(work.identity(), work.reason());
+                verdicts.discard(work.replicaId(), work.reason());
             } else {
-                verdicts.keepHolding(work.identity(), work.reason());
+                verdicts.keepHolding(work.replicaId(), work.reason());
             }
         }
-        held.stream().filter(track.heldBack::isUnblocked).forEach(work -> verdicts.release(work.identity()));
+        held.stream().filter(track.heldBack::isUnblocked).forEach(work -> verdicts.release(work.replicaId()));
         /* Only the server knows which values have a class that it lacks. */
-        Set<ReplicaId> ofClasses = identitiesOf(held.stream()
+        Set<ReplicaId> ofClasses = replicaIdsOf(held.stream()
                 .filter(work -> work.reason().kind() == SyncReason.Kind.CONFLICTING_CLASSES)
                 .toList());
         for (Entry entry : held.isEmpty() ? List.<Entry>of() : heldEntries()) {
@@ -241,10 +241,10 @@ final class Backlog {
         return events.snapshot();
     }
 
-    static Set<ReplicaId> identitiesOf(List<Work> pieces) {
-        Set<ReplicaId> identities = new HashSet<>();
-        pieces.forEach(work -> identities.add(work.identity()));
-        return identities;
+    static Set<ReplicaId> replicaIdsOf(List<Work> pieces) {
+        Set<ReplicaId> replicaIds = new HashSet<>();
+        pieces.forEach(work -> replicaIds.add(work.replicaId()));
+        return replicaIds;
     }
 
     static Set<String> objectsOf(List<Work> pieces) {

@@ -94,9 +94,9 @@ final class DeviceLog {
     }
 
     /** Issues the queue again, and changes nothing; see {@link UnsentQueue#reissue}. */
-    <R> Optional<Reissued<R>> reissue(VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
+    <R> Optional<Reissued<R>> reissue(VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> replicaIds) {
         verdicts.haveReturned(eventsOfReturned());
-        return queue.reissue(log(), confirmed, verdicts, identities);
+        return queue.reissue(log(), confirmed, verdicts, replicaIds);
     }
 
     /**
@@ -115,12 +115,12 @@ final class DeviceLog {
         }
     }
 
-    /** Returns the events of the work that has returned after a revocation, under all identities that it has had. */
+    /** Returns the events of the work that has returned after a revocation, under all replica IDs that it has had. */
     CausalContext eventsOfReturned() {
         return returnedInSnapshot.join(queue.eventsOf(returned));
     }
 
-    /* Returned work stays older than the entries before it when a step gives it a new identity. */
+    /* Returned work stays older than the entries before it when a step gives it a new replica ID. */
     private CausalContext newEventsOfReturned(Reissued<?> step) {
         CausalContext before = eventsOfReturned();
         MutableCausalContext after = new MutableCausalContext();

@@ -44,7 +44,7 @@ public final class DeviceRole implements Role {
 
     @Override
     public void prepareStore() {
-        new FirstSignIn(client.spaces, client.device).run(leases.identity());
+        new FirstSignIn(client.spaces, client.device).run(leases.replicaId());
     }
 
     @Override

@@ -25,8 +25,8 @@ import org.crdt4j.spaces.snapshot.ClientsMark;
 import org.crdt4j.spaces.store.Store;
 
 /**
- * Makes a store that was used without a server the store of a client. A server takes only events under the identities of a device, so the
- * events of each space get such identities. A snapshot with the same entries replaces the log of a space, and a start that is interrupted goes on at the next one.
+ * Makes a store that was used without a server the store of a client. A server takes only events under the replica IDs of a device, so the
+ * events of each space get such replica IDs. A snapshot with the same entries replaces the log of a space, and a start that is interrupted goes on at the next one.
  */
 final class FirstSignIn {
 
@@ -54,14 +54,14 @@ final class FirstSignIn {
         List<Store.Lease> held = new ArrayList<>();
         try {
             Set<Long> pool = store.identities();
-            for (long identity : pool) {
+            for (long replicaId : pool) {
                 Optional<Store.Lease> idle = store.leaseIfEnded(
-                                identity, host.settings().lease())
-                        .or(() -> identity == ownLease
+                                replicaId, host.settings().lease())
+                        .or(() -> replicaId == ownLease
                                 ? Optional.empty()
-                                : store.lease(identity, host.settings().lease()));
+                                : store.lease(replicaId, host.settings().lease()));
                 idle.ifPresent(held::add);
-                if (idle.isEmpty() && identity != ownLease) {
+                if (idle.isEmpty() && replicaId != ownLease) {
                     Client.LOGGER.log(
                             Level.WARNING,
                             "another program uses the store of this client. What was written without a server is sent"
@@ -109,9 +109,9 @@ final class FirstSignIn {
             Set<ReplicaId> writers = new HashSet<>(version.origins());
             writers.removeIf(
                     origin -> InitialContent.isInitial(origin) || device.key().owns(space, origin));
-            if (!cursor.signed().version().isEmpty()) { // the other identities have come from the server
+            if (!cursor.signed().version().isEmpty()) { // the other replica IDs have come from the server
                 writers.retainAll(pool.stream()
-                        .map(leased -> HeldLease.identity(leased, space, generation))
+                        .map(leased -> HeldLease.replicaId(leased, space, generation))
                         .toList());
             }
             if (!writers.isEmpty()) {
@@ -123,7 +123,7 @@ final class FirstSignIn {
                         source,
                         target,
                         writers,
-                        () -> device.newIdentity(space),
+                        () -> device.newReplicaId(space),
                         new Claims(store, space).messagesOf(initial));
                 if (!store.snapshot(space, log.head(), Entries.pack(renamed))) {
                     throw new IllegalStateException("the space was changed meanwhile");

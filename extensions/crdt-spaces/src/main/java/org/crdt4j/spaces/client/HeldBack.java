@@ -16,8 +16,8 @@ import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the device tries again to send what the server of one space could not take: held-back work, and initial content. Each has an
- * identity of its own, which the uploads of the waiting entries leave out. The queue of its track owns this, except where a method says
+ * Decides when the device tries again to send what the server of one space could not take: held-back work, and initial content. Each has a
+ * replica ID of its own, which the uploads of the waiting entries leave out. The queue of its track owns this, except where a method says
  * otherwise.
  */
 final class HeldBack {
@@ -25,7 +25,7 @@ final class HeldBack {
     /* Other devices may have the same initial content, so it stays as it is. */
     private final Map<ReplicaId, RefusedContent> initial = new ConcurrentHashMap<>(0);
 
-    /* the identities that are not tried again before the next pause or connection */
+    /* the replica IDs that are not tried again before the next pause or connection */
     private final Set<ReplicaId> notTaken = new HashSet<>(0);
 
     /* the objects whose initial content was refused until a moment ago */
@@ -116,25 +116,25 @@ final class HeldBack {
                 .orElse(null);
     }
 
-    /** Returns the identities whose entries are to be tried now. What builds on another identity is tried only together with that. */
+    /** Returns the replica IDs whose entries are to be tried now. What builds on another replica ID is tried only together with that. */
     Set<ReplicaId> due(Backlog backlog) {
         Set<ReplicaId> due = new HashSet<>();
         Set<String> blocked = new HashSet<>();
-        initial.forEach((identity, refused) -> {
+        initial.forEach((replicaId, refused) -> {
             boolean isTooLarge = refused.content().isTooLarge()
                     && refused.content().bytes() > UploadParts.largest(backlog.track.client);
-            if (notTaken.contains(identity) || isTooLarge) {
+            if (notTaken.contains(replicaId) || isTooLarge) {
                 blocked.addAll(refused.content().objects());
             } else {
-                due.add(identity);
+                due.add(replicaId);
             }
         });
         List<Work> candidates = backlog.held.stream()
                 .filter(work ->
                         work.isHeldBack() && !wasNotTaken(work) && Collections.disjoint(work.objects(), blocked))
                 .toList();
-        Set<ReplicaId> waiting = Backlog.identitiesOf(backlog.held);
-        due.addAll(Backlog.identitiesOf(candidates));
+        Set<ReplicaId> waiting = Backlog.replicaIdsOf(backlog.held);
+        due.addAll(Backlog.replicaIdsOf(candidates));
         waiting.removeAll(due);
         Set<ReplicaId> earlier = new HashSet<>();
         for (Entry entry : candidates.isEmpty() ? List.<Entry>of() : backlog.heldEntries()) {
@@ -146,7 +146,7 @@ final class HeldBack {
                 notTaken.add(entry.origin());
             }
             if (entry.isTooLarge()
-                    && candidates.stream().anyMatch(work -> work.identity().equals(entry.origin()))) {
+                    && candidates.stream().anyMatch(work -> work.replicaId().equals(entry.origin()))) {
                 Track track = backlog.track;
                 boolean unused =
                         explain(track, Set.of(entry.origin()), UploadParts.tooLarge(track.client, entry.bytes()));
@@ -156,23 +156,23 @@ final class HeldBack {
     }
 
     /** Gives held-back work the reason that is in its way now. Returns whether some of it had another kind of reason. */
-    static boolean explain(Track track, Set<ReplicaId> identities, SyncReason reason) {
+    static boolean explain(Track track, Set<ReplicaId> replicaIds, SyncReason reason) {
         SetAsideStore setAsideStore = track.client.setAsideStore;
         List<Work> outdated = setAsideStore.heldBack(track.space).stream()
                 .filter(work ->
-                        identities.contains(work.identity()) && work.reason().kind() != reason.kind())
+                        replicaIds.contains(work.replicaId()) && work.reason().kind() != reason.kind())
                 .toList();
         outdated.forEach(work -> setAsideStore.describe(work.heldBackFor(reason)));
         return !outdated.isEmpty();
     }
 
-    /** Records that the server has not taken the entries of an identity, and may take them later. */
-    void notTaken(ReplicaId identity) {
-        notTaken.add(identity);
+    /** Records that the server has not taken the entries of a replica ID, and may take them later. */
+    void notTaken(ReplicaId replicaId) {
+        notTaken.add(replicaId);
     }
 
     boolean wasNotTaken(Work work) {
-        return notTaken.contains(work.identity());
+        return notTaken.contains(work.replicaId());
     }
 
     /** Forgets what a server has got, and gives up work whose entries are not in the space. The device must have stored the answer. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mark of the last {@link ReissueStep} in a space. It is written before the log shows that step, so that two programs on one store never move the
- * same entries to two identities.
+ * same entries to two replica IDs.
  *
  * @param emptied the events of the entries that have left their places
  */

@@ -59,7 +59,7 @@ final class Originals {
         List<Work> pieces = backlog.held.stream().filter(Work::isDiscarded).toList();
         for (Work work : of(backlog)) {
             CausalContext rest = linksOf(work).rest();
-            (pieces.stream().anyMatch(piece -> rest.max(piece.identity()) > 0) ? discarded : kept).add(work);
+            (pieces.stream().anyMatch(piece -> rest.max(piece.replicaId()) > 0) ? discarded : kept).add(work);
         }
         kept.forEach(
                 work -> verdicts.reducedBy(linksOf(work).rest(), linksOf(work).removers()));

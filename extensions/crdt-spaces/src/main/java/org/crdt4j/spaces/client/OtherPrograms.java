@@ -84,7 +84,7 @@ final class OtherPrograms {
     /** Looks at the spaces that have changed since the last call. The future completes when their queues have done that. */
     CompletableFuture<Void> check() {
         Store store = client.spaces.deviceStore();
-        /* Reading the feed writes to the store. A store that two programs never had open at once has only one identity. */
+        /* Reading the feed writes to the store. A store that two programs never had open at once has only one replica ID. */
         isShared = isShared || (!isExclusive && store.identities().size() > 1);
         if (!isShared) {
             return CompletableFuture.completedFuture(null);

@@ -114,15 +114,15 @@ record RefusedPart(
     }
 
     private void notTaken() {
-        Set<ReplicaId> identities = new HashSet<>(upload.plan().included());
-        if (!named.isEmpty() && !Collections.disjoint(named.get(0).events().origins(), identities)) {
-            identities.retainAll(named.get(0).events().origins());
+        Set<ReplicaId> replicaIds = new HashSet<>(upload.plan().included());
+        if (!named.isEmpty() && !Collections.disjoint(named.get(0).events().origins(), replicaIds)) {
+            replicaIds.retainAll(named.get(0).events().origins());
         }
-        identities.forEach(track.heldBack::notTaken);
+        replicaIds.forEach(track.heldBack::notTaken);
         track.dropUpload();
         if (reason.kind() == SyncReason.Kind.CONFLICTING_CLASSES
                 && !named.isEmpty()
-                && HeldBack.explain(track, identities, reason)) {
+                && HeldBack.explain(track, replicaIds, reason)) {
             /* A later entry of the same work may have removed the value that the server has named. */
             boolean unused = withBacklog(backlog -> new ReissueStep(backlog).take());
         }
@@ -226,7 +226,7 @@ record RefusedPart(
     private Outcome setAsideAll(Backlog backlog) {
         List<Entry> entries = new ArrayList<>(backlog.waiting);
         backlog.held.stream()
-                .filter(work -> upload.plan().included().contains(work.identity()))
+                .filter(work -> upload.plan().included().contains(work.replicaId()))
                 .forEach(work -> entries.addAll(backlog.entriesOf(work)));
         entries.removeIf(Entry::isEmpty);
         boolean isOwn = CausalContext.of(backlog.version).minus(CausalContext.of(backlog.confirmed)).origins().stream()

@@ -137,9 +137,9 @@ final class ReissueStep {
             isNeedless = result != null;
             return false;
         }
-        Set<ReplicaId> identities = result.ended();
+        Set<ReplicaId> replicaIds = result.ended();
         List<Work> ended = backlog.held.stream()
-                .filter(work -> identities.contains(work.identity()))
+                .filter(work -> replicaIds.contains(work.replicaId()))
                 .toList();
         try {
             record(result, ended, backlog.version.join(server), !arriving.isEmpty());
@@ -155,7 +155,7 @@ final class ReissueStep {
 
     private @Nullable Reissued<SyncReason> reissue() {
         try {
-            return log.reissue(backlog.confirmed, verdicts, () -> client.device.newIdentity(track.space))
+            return log.reissue(backlog.confirmed, verdicts, () -> client.device.newReplicaId(track.space))
                     .orElse(null);
         } catch (IncompatibleTypeException | LimitExceededException notReadableHere) {
             return null;
@@ -206,7 +206,7 @@ final class ReissueStep {
         return OwnChanges.ofReissued(backlog.loaded.replica(), before(piece.entries()), piece.pushes());
     }
 
-    /* Returns the version without some events and the later ones of their identities. The dots in the edits of an own type stay as they were. */
+    /* Returns the version without some events and the later ones of their replica IDs. The dots in the edits of an own type stay as they were. */
     private VersionVector before(CausalContext events) {
         Map<ReplicaId, Long> base = new HashMap<>();
         backlog.version.forEach(base::put);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * attempt delays nothing else.
  *
  * @param partsOfAttempt how many of the last parts belong to the attempt
- * @param included the identities of the held-back entries in any part
+ * @param included the replica IDs of the held-back entries in any part
  * @param isAsMade whether it has the entries as they were made, so that the server can name single ones
  * @param bringsBackOnly whether it has nothing but what the server has lost
  * @param isFollowed whether it leaves out entries that the next upload sends, so that the futures have to wait for that one

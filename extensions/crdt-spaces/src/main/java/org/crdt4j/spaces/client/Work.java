@@ -60,7 +60,7 @@ record Work(
     enum Place {
         /** They have left their space. */
         ASIDE,
-        /** They are in their space, under an identity of their own, which uploads leave out until the server can take it. */
+        /** They are in their space, under a replica ID of their own, which uploads leave out until the server can take it. */
         HELD_BACK,
         /** They were held back, and the application has discarded them. They leave their space once the server has said that it lacks them. */
         DISCARDED,
@@ -120,18 +120,18 @@ record Work(
         return place == Place.ASIDE || isHeldBack();
     }
 
-    /** Returns the identity of work that is or was held back. */
-    ReplicaId identity() {
+    /** Returns the replica ID of work that is or was held back. */
+    ReplicaId replicaId() {
         return end.origins().stream()
                 .filter(origin -> end.get(origin) > base.get(origin))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** Returns the last event of that identity. */
+    /** Returns the last event of that replica ID. */
     VersionVector lastEvent() {
-        ReplicaId identity = identity();
-        return VersionVector.of(identity, end.get(identity));
+        ReplicaId replicaId = replicaId();
+        return VersionVector.of(replicaId, end.get(replicaId));
     }
 
     /** Whether a version has its own events. A space that was fetched again after a restore may lack some of the earlier ones. */

@@ -41,7 +41,7 @@
  *   <li>The third round uploads A:1, the empty A:2 and A:3. The version in the answer covers them, so the other futures complete.
  * </ol>
  *
- * <p><b>Identities.</b> A client writes under a new identity after each start. Its file may have been restored or copied, and an old identity
+ * <p><b>Replica IDs.</b> A client writes under a new replica ID after each start. Its file may have been restored or copied, and an old replica ID
  * would then number new events like ones that the server has, which skips them. The price is an entry in the version of a space
  * for each start that writes it.
  */

@@ -41,9 +41,9 @@ record DeviceValues(Settings settings, Store store, Leases leases) {
     }
 
     private boolean isOnlyProgram() {
-        for (long identity : store.identities()) {
-            if (identity != leases.identity()) {
-                Optional<Store.Lease> ended = store.leaseIfEnded(identity, settings.lease());
+        for (long replicaId : store.identities()) {
+            if (replicaId != leases.replicaId()) {
+                Optional<Store.Lease> ended = store.leaseIfEnded(replicaId, settings.lease());
                 if (ended.isEmpty()) {
                     return false;
                 }

@@ -36,7 +36,7 @@ public final class ServerRole implements Role {
     @Override
     public void prepareStore() {
         byte[] unused = Secrets.signingKey(store);
-        strandedRights.recordIdentities(leases.current());
+        strandedRights.recordReplicaIds(leases.current());
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.crdt4j.spaces.rights.Unclaimed;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store;
 
-/** A loaded space of a process in the {@link ServerRole}. It writes under the identity of the lease, and lets objects expire. Thread-safe. */
+/** A loaded space of a process in the {@link ServerRole}. It writes under the replica ID of the lease, and lets objects expire. Thread-safe. */
 final class ServerSpace extends LoadedSpace {
 
     private final StrandedRights strandedRights;
@@ -36,12 +36,12 @@ final class ServerSpace extends LoadedSpace {
     }
 
     @Override
-    protected ReplicaId identity(ReplicaId leased) {
+    protected ReplicaId replicaId(ReplicaId leased) {
         return leased;
     }
 
     @Override
-    protected boolean inheritsIdentity() {
+    protected boolean inheritsReplicaId() {
         return true;
     }
 

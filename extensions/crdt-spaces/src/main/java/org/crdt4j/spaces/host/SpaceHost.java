@@ -190,7 +190,7 @@ public final class SpaceHost implements Archive.Host {
         try {
             leases.current().lease.append(marks);
         } catch (FencedException fenced) {
-            throw new StoreException("another process has taken the identity of this one", fenced);
+            throw new StoreException("another process has taken the replica ID of this one", fenced);
         }
     }
 

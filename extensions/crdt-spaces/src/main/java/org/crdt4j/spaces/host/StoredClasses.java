@@ -52,13 +52,13 @@ public final class StoredClasses {
     /**
      * Adds the classes of this process to the description.
      *
-     * @throws IncompatibleTypeException if they conflict with it; the store is unchanged, and the identity of this process is given back
+     * @throws IncompatibleTypeException if they conflict with it; the store is unchanged, and the replica ID of this process is given back
      */
     public void admit() {
         try {
             known = new Known(update(stored -> withoutUnused(stored).admitting(codec, PLACE)), 0);
         } catch (IncompatibleTypeException conflict) {
-            Leases.release(leases.close()); // or each start of a wrong version would hold an identity and its rights
+            Leases.release(leases.close()); // or each start of a wrong version would hold a replica ID and its rights
             throw conflict;
         }
     }

@@ -40,13 +40,13 @@ public record Initializer(Settings settings, LoadedSpaces spaces) {
         Set<Long> done = InitialContent.objectsOf(loaded.replica().version());
         List<Event> winners = new ArrayList<>();
         for (Event event : events) {
-            if (done.contains(InitialContent.objectOf(event.identity()))) {
+            if (done.contains(InitialContent.objectOf(event.replicaId()))) {
                 continue;
             }
-            Event first = InitialContent.isContent(event.identity())
+            Event first = InitialContent.isContent(event.replicaId())
                     ? claims.claim(loaded.generation().number(), event)
                     : event;
-            if (first.identity().equals(event.identity())) {
+            if (first.replicaId().equals(event.replicaId())) {
                 winners.add(event);
             } else if (first.message().length > 0) {
                 winners.add(first);
@@ -61,8 +61,8 @@ public record Initializer(Settings settings, LoadedSpaces spaces) {
             for (Event event : events) {
                 if (initial.add(event)) {
                     log.add(event.message());
-                    long last = loaded.replica().version().get(event.identity());
-                    loaded.made(CausalContext.of(VersionVector.of(event.identity(), last)));
+                    long last = loaded.replica().version().get(event.replicaId());
+                    loaded.made(CausalContext.of(VersionVector.of(event.replicaId(), last)));
                 }
             }
         });

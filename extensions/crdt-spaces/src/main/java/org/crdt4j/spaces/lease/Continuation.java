@@ -14,16 +14,16 @@ import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says that a process has continued a leased identity in a space. Its mark is stored together with the first events of that process.
+ * Says that a process has continued a leased replica ID in a space. Its mark is stored together with the first events of that process.
  *
  * <p>A signed version has a stamp that is at least that of each continuation whose events it has. So a continuation with a later stamp has made
  * none of those events. If it begins below that version all the same, the store has lost events and has given their numbers to others. A wrong
  * clock can hide that, but cannot feign it.
  *
- * @param lastEvent the last event of the identity that the process has found in the log
+ * @param lastEvent the last event of the replica ID that the process has found in the log
  * @param stamp the time at which it has read that log, in hundredths of a second
  */
-public record Continuation(ReplicaId identity, long lastEvent, long stamp) {
+public record Continuation(ReplicaId replicaId, long lastEvent, long stamp) {
 
     /** The size of a stamp, which suffices until the year 2318. */
     public static final int STAMP_BYTES = 5;
@@ -31,7 +31,7 @@ public record Continuation(ReplicaId identity, long lastEvent, long stamp) {
     private static final long LAST_STAMP = (1L << (Byte.SIZE * STAMP_BYTES)) - 1;
     private static final String PREFIX = "continued/1/";
 
-    /* for each identity; a restore that no device has shown after so many further starts stays unnoticed */
+    /* for each replica ID; a restore that no device has shown after so many further starts stays unnoticed */
     private static final int KEPT = 100;
     private static final int PAGE = 1_000;
 
@@ -42,7 +42,7 @@ public record Continuation(ReplicaId identity, long lastEvent, long stamp) {
 
     /** Whether it has given out numbers that a version with some stamp has for other events. */
     public boolean reuses(VersionVector version, long stampOfVersion) {
-        return stamp > stampOfVersion && lastEvent < version.get(identity);
+        return stamp > stampOfVersion && lastEvent < version.get(replicaId);
     }
 
     /** Returns its mark. The latest one has the first name. */
@@ -50,11 +50,11 @@ public record Continuation(ReplicaId identity, long lastEvent, long stamp) {
         ByteBuffer value = ByteBuffer.allocate(3 * Long.BYTES);
         return Map.of(
                 name(),
-                value.putLong(identity.id()).putLong(lastEvent).putLong(stamp).array());
+                value.putLong(replicaId.id()).putLong(lastEvent).putLong(stamp).array());
     }
 
     private String name() {
-        return PREFIX + Hex.of(LAST_STAMP - stamp) + "/" + Hex.of(identity.id()) + "/" + Hex.of(lastEvent);
+        return PREFIX + Hex.of(LAST_STAMP - stamp) + "/" + Hex.of(replicaId.id()) + "/" + Hex.of(lastEvent);
     }
 
     private static Continuation of(Store.Mark mark) {
@@ -85,14 +85,14 @@ public record Continuation(ReplicaId identity, long lastEvent, long stamp) {
     }
 
     /**
-     * Deletes the older marks of each identity. Each mark comes with an entry of the log, so it is enough to do this with each snapshot. An
-     * identity gets no further ones once a restore is noticed, so its marks stay for the devices that come later.
+     * Deletes the older marks of each replica ID. Each mark comes with an entry of the log, so it is enough to do this with each snapshot. A
+     * replica ID gets no further ones once a restore is noticed, so its marks stay for the devices that come later.
      */
     public static void prune(Store store, String space, int generation) {
         Map<ReplicaId, Integer> counts = new HashMap<>();
         Map<String, byte @Nullable []> deletions = new HashMap<>();
         for (Continuation each : all(store, space)) {
-            if (counts.merge(each.identity, 1, Integer::sum) > KEPT) {
+            if (counts.merge(each.replicaId, 1, Integer::sum) > KEPT) {
                 deletions.put(each.name(), null);
             }
         }

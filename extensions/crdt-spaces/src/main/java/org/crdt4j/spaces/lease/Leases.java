@@ -27,8 +27,8 @@ public final class Leases {
         current = new HeldLease(store, duration);
     }
 
-    /** Returns the identity of the last lease, without taking a new one. */
-    public long identity() {
+    /** Returns the replica ID of the last lease, without taking a new one. */
+    public long replicaId() {
         return current.lease.identity();
     }
 
@@ -59,7 +59,7 @@ public final class Leases {
         return new IllegalStateException("the spaces are closed: open them again");
     }
 
-    /** Gives an identity back. If the store does not answer, the lease expires instead. */
+    /** Gives a replica ID back. If the store does not answer, the lease expires instead. */
     public static void release(Store.Lease lease) {
         try {
             lease.release();

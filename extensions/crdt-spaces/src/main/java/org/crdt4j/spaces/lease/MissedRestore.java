@@ -8,7 +8,7 @@ import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 
 /**
- * Marks the identities that have stayed in the pool after a restore, before a server ends that pool.
+ * Marks the replica IDs that have stayed in the pool after a restore, before a server ends that pool.
  *
  * <p>The store then ends their leases as a failover does. But a failover happens during a lease, whereas this restore may have happened
  * before the lease began. So the holder may have given the numbers of lost events to new ones.
@@ -18,22 +18,22 @@ public final class MissedRestore {
     private MissedRestore() {}
 
     /**
-     * Marks all identities in the pool of a lease.
+     * Marks all replica IDs in the pool of a lease.
      *
      * @throws FencedException if the lease has ended. Nothing is marked then, since the store may have another pool
      */
     public static void mark(Store store, Store.Lease lease) throws FencedException {
         Map<String, byte[]> marks = new HashMap<>();
-        store.identities().forEach(identity -> marks.put(markOf(identity), new byte[] {1}));
+        store.identities().forEach(replicaId -> marks.put(markOf(replicaId), new byte[] {1}));
         LeaseMarks.write(store, lease, marks);
     }
 
-    /** Whether an identity is marked. */
-    public static boolean concerns(Store store, long identity) {
-        return !LeaseMarks.isAbsent(store, markOf(identity));
+    /** Whether a replica ID is marked. */
+    public static boolean concerns(Store store, long replicaId) {
+        return !LeaseMarks.isAbsent(store, markOf(replicaId));
     }
 
-    private static String markOf(long identity) {
-        return "restored/1/" + Hex.of(identity);
+    private static String markOf(long replicaId) {
+        return "restored/1/" + Hex.of(replicaId);
     }
 }

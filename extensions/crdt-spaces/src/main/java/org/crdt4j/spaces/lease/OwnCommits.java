@@ -30,13 +30,13 @@ public final class OwnCommits {
      *
      * @param lost the spaces whose last commit it lacks
      * @param unknown the spaces in which a snapshot hides whether it has that commit
-     * @param hasEarlier whether it is known to have all commits of the identity that are older than the remembered ones
+     * @param hasEarlier whether it is known to have all commits of the replica ID that are older than the remembered ones
      */
     public record Comparison(Set<String> lost, Set<String> unknown, boolean hasEarlier) {
 
         static final Comparison NONE = new Comparison(Set.of(), Set.of(), false);
 
-        /** Whether the store has all that the identity has committed in a space. */
+        /** Whether the store has all that the replica ID has committed in a space. */
         public boolean hasAllOf(String space) {
             return hasEarlier && !lost.contains(space) && !unknown.contains(space);
         }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells the read token of a lost event from that of the event which got the same number later.
  *
- * <p>A process that inherits an identity continues after the last event that the log has. With its first events in a space it stores a mark:
- * the name has the identity and that number, and the value is the {@linkplain HeldLease#lineage lineage} of its lease. A token with unconfirmed
+ * <p>A process that inherits a replica ID continues after the last event that the log has. With its first events in a space it stores a mark:
+ * the name has the replica ID and that number, and the value is the {@linkplain HeldLease#lineage lineage} of its lease. A token with unconfirmed
  * events names the lineage of their writer. The events are lost if another lineage has continued before the last of them.
  *
  * <p>The lineage is an entry among the gaps of the token, for an origin that its version lacks. Every release ignores such an entry.
@@ -28,36 +28,36 @@ public final class Takeovers {
     private static final String PREFIX = "takeover/";
     private static final char GAPS = '~';
 
-    /* for each identity; a token is checked against this many later holders */
+    /* for each replica ID; a token is checked against this many later holders */
     private static final int KEPT = 16;
     private static final int PAGE = 1_000;
 
     private Takeovers() {}
 
-    /** Returns the mark which says that a lineage continues an identity after an event. */
-    public static Map<String, byte[]> mark(ReplicaId identity, long lastEvent, int lineage) {
-        return Map.of(name(identity, lastEvent), valueOf(lineage));
+    /** Returns the mark which says that a lineage continues a replica ID after an event. */
+    public static Map<String, byte[]> mark(ReplicaId replicaId, long lastEvent, int lineage) {
+        return Map.of(name(replicaId, lastEvent), valueOf(lineage));
     }
 
-    private static String prefix(ReplicaId identity) {
-        return PREFIX + Hex.of(identity.id()) + "/";
+    private static String prefix(ReplicaId replicaId) {
+        return PREFIX + Hex.of(replicaId.id()) + "/";
     }
 
-    private static String name(ReplicaId identity, long lastEvent) {
-        return prefix(identity) + Hex.of(lastEvent);
+    private static String name(ReplicaId replicaId, long lastEvent) {
+        return prefix(replicaId) + Hex.of(lastEvent);
     }
 
     private static byte[] valueOf(int lineage) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(lineage).array();
     }
 
-    /** Adds the lineage to a token if it has events of an identity beyond the last one that is stored. */
-    public static ReadToken withLineage(ReadToken token, ReplicaId identity, long lastStored, int lineage) {
+    /** Adds the lineage to a token if it has events of a replica ID beyond the last one that is stored. */
+    public static ReadToken withLineage(ReadToken token, ReplicaId replicaId, long lastStored, int lineage) {
         VersionVector version = versionOf(token);
-        if (version.get(identity) <= lastStored) {
+        if (version.get(replicaId) <= lastStored) {
             return token;
         }
-        VersionVector entry = VersionVector.copyOf(Map.of(new ReplicaId(identity.id(), lineage), lastStored + 1));
+        VersionVector entry = VersionVector.copyOf(Map.of(new ReplicaId(replicaId.id(), lineage), lastStored + 1));
         return ReadToken.parse(
                 version.toText() + GAPS + gapsOf(token).join(entry).toText());
     }
@@ -67,22 +67,22 @@ public final class Takeovers {
      * with unconfirmed events.
      *
      * @param own the lineage of that replica, whose own tokens need no check
-     * @param continued the event after which that replica has continued an identity, or {@link Long#MAX_VALUE}; the store may lack its mark yet
+     * @param continued the event after which that replica has continued a replica ID, or {@link Long#MAX_VALUE}; the store may lack its mark yet
      */
     public static boolean isLost(
             Store store, String space, ReadToken token, int own, ToLongFunction<ReplicaId> continued) {
         VersionVector version = versionOf(token);
         VersionVector gaps = gapsOf(token);
         for (ReplicaId entry : gaps.origins()) {
-            ReplicaId identity = ReplicaId.of(entry.id());
+            ReplicaId replicaId = ReplicaId.of(entry.id());
             if (version.get(entry) == 0 && entry.incarnation() != own) {
-                if (continued.applyAsLong(identity) < version.get(identity)) {
+                if (continued.applyAsLong(replicaId) < version.get(replicaId)) {
                     return true;
                 }
                 long lastStored = gaps.get(entry) - 1;
-                String after = lastStored == 0 ? "" : name(identity, lastStored - 1);
-                for (Store.Mark mark : store.marks(space, prefix(identity), after, KEPT)) {
-                    if (mark.name().compareTo(name(identity, version.get(identity))) < 0
+                String after = lastStored == 0 ? "" : name(replicaId, lastStored - 1);
+                for (Store.Mark mark : store.marks(space, prefix(replicaId), after, KEPT)) {
+                    if (mark.name().compareTo(name(replicaId, version.get(replicaId))) < 0
                             && !Arrays.equals(mark.value(), valueOf(entry.incarnation()))) {
                         return true;
                     }
@@ -104,7 +104,7 @@ public final class Takeovers {
                 : VersionVector.parse(text.substring(text.indexOf(GAPS) + 1));
     }
 
-    /** Deletes the older marks of each identity. Each mark comes with an entry of the log, so it is enough to do this with each snapshot. */
+    /** Deletes the older marks of each replica ID. Each mark comes with an entry of the log, so it is enough to do this with each snapshot. */
     public static void prune(Store store, String space, int generation) {
         List<Store.Mark> marks = store.marks(space, PREFIX, "", PAGE);
         Map<String, byte @Nullable []> deletions = new HashMap<>();

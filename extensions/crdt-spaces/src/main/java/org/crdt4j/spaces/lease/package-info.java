@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The identity of this process. {@code Leases} takes a lease from the store, and takes another when that one has ended. A {@code HeldLease} is
- * one of them. Its {@code Holder} and its {@code OwnCommits} show after a restore whether the identity was taken, and what was lost.
- * {@code Takeovers} records which holder of an identity has made which events, for read tokens.
+ * The replica ID of this process. {@code Leases} takes a lease from the store, and takes another when that one has ended. A {@code HeldLease} is
+ * one of them. Its {@code Holder} and its {@code OwnCommits} show after a restore whether the replica ID was taken, and what was lost.
+ * {@code Takeovers} records which holder of a replica ID has made which events, for read tokens.
  */
 @NullMarked
 package org.crdt4j.spaces.lease;

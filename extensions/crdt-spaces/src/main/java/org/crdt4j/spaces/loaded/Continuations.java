@@ -52,19 +52,19 @@ public final class Continuations {
         this.clock = clock;
     }
 
-    /** Whether an identity may be that of a lease. Those of devices have another incarnation. */
-    public static boolean mayBeLeased(ReplicaId identity) {
-        return identity.incarnation() == 0 && !InitialContent.isInitial(identity);
+    /** Whether a replica ID may be that of a lease. Those of devices have another incarnation. */
+    public static boolean mayBeLeased(ReplicaId replicaId) {
+        return replicaId.incarnation() == 0 && !InitialContent.isInitial(replicaId);
     }
 
     /**
-     * Records that this copy goes on after an event of its identity.
+     * Records that this copy goes on after an event of its replica ID.
      *
-     * @param isMarked whether that needs no mark, because the same lease has made that event or the identity is not leased
+     * @param isMarked whether that needs no mark, because the same lease has made that event or the replica ID is not leased
      */
-    void begin(ReplicaId identity, long lastEvent, boolean isMarked) {
-        writer = identity;
-        own = isMarked ? null : new Continuation(identity, lastEvent, Continuation.stampOf(clock));
+    void begin(ReplicaId replicaId, long lastEvent, boolean isMarked) {
+        writer = replicaId;
+        own = isMarked ? null : new Continuation(replicaId, lastEvent, Continuation.stampOf(clock));
     }
 
     /** Takes over the marks that the store lacks for the unconfirmed events of an earlier copy, which has some version. */
@@ -82,7 +82,7 @@ public final class Continuations {
     }
 
     private static boolean hasEvents(Continuation continuation, VersionVector version) {
-        return version.get(continuation.identity()) > continuation.lastEvent();
+        return version.get(continuation.replicaId()) > continuation.lastEvent();
     }
 
     private Stream<Continuation> unstored(boolean includesOwn) {
@@ -123,7 +123,7 @@ public final class Continuations {
     }
 
     /**
-     * Returns the identities whose numbers stand for other events in the store than in a signed version. It may use the store. Call it only
+     * Returns the replica IDs whose numbers stand for other events in the store than in a signed version. It may use the store. Call it only
      * after {@link #isAboutToReuse} has returned false.
      *
      * @param version one that the space has had
@@ -136,7 +136,7 @@ public final class Continuations {
         Set<ReplicaId> reused = new HashSet<>(0);
         Stream.concat(stored.stream(), local(version))
                 .filter(each -> each.reuses(signed, stamp))
-                .forEach(each -> reused.add(each.identity()));
+                .forEach(each -> reused.add(each.replicaId()));
         return reused;
     }
 

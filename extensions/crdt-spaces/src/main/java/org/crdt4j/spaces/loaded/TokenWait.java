@@ -74,7 +74,7 @@ final class TokenWait {
         return true;
     }
 
-    /* The replica has events with the numbers of the token, but they may be those of a later holder of the identity. */
+    /* The replica has events with the numbers of the token, but they may be those of a later holder of the replica ID. */
     private void end(boolean isCovered, LoadedSpace loaded) {
         try {
             seen.complete(isCovered && !loaded.isLost(token));

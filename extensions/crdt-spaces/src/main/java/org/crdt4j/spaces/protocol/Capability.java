@@ -38,7 +38,7 @@ public enum Capability {
     /** The client may send {@link Frame.ListSpaces}. */
     LIST_OF_SPACES(12),
 
-    /** The server takes initial content, which is written under identities of its own. */
+    /** The server takes initial content, which is written under replica IDs of its own. */
     INITIAL_CONTENT(13),
 
     /** The server may send {@link Frame.Classes}. */

@@ -4,7 +4,7 @@ package org.crdt4j.spaces.protocol;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * The secret of a client's store. Its identities are hashes of it, so a server can tell that they are the client's own, and nobody without
+ * The secret of a client's store. Its replica IDs are hashes of it, so a server can tell that they are the client's own, and nobody without
  * the key can write under one of them or under that of a server. Immutable.
  */
 public final class DeviceKey {
@@ -27,15 +27,15 @@ public final class DeviceKey {
         return secret.clone();
     }
 
-    /** Returns the identity in a space that a random number selects. */
-    public ReplicaId identity(String space, long random) {
+    /** Returns the replica ID in a space that a random number selects. */
+    public ReplicaId replicaId(String space, long random) {
         int incarnation = 1 + Math.floorMod(random, INCARNATIONS);
         return new ReplicaId(id(space, incarnation), incarnation);
     }
 
-    /** Whether an identity in a space was made of this key. */
-    public boolean owns(String space, ReplicaId identity) {
-        return identity.incarnation() > 0 && identity.id() == id(space, identity.incarnation());
+    /** Whether a replica ID in a space was made of this key. */
+    public boolean owns(String space, ReplicaId replicaId) {
+        return replicaId.incarnation() > 0 && replicaId.id() == id(space, replicaId.incarnation());
     }
 
     private long id(String space, int incarnation) {

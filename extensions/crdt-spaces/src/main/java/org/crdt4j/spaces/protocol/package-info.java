@@ -6,7 +6,7 @@
  * Neither side sends a change before its own store has it: after a crash, it would make other events with the same numbers.
  *
  * <p>Two proofs take the place of tables, since a restored database would lose those. A {@link org.crdt4j.spaces.protocol.DeviceKey} proves
- * which identities are a client's own. A {@link org.crdt4j.spaces.protocol.SignedVersion} proves which events of others a server once had.
+ * which replica IDs are a client's own. A {@link org.crdt4j.spaces.protocol.SignedVersion} proves which events of others a server once had.
  */
 @NullMarked
 package org.crdt4j.spaces.protocol;

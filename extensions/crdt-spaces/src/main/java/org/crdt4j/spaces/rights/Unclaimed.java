@@ -7,12 +7,12 @@ import org.crdt4j.hooks.RightsRule;
 import org.crdt4j.spaces.replica.host.InitialContent;
 
 /**
- * Keeps rights of bounded counters away from clients. The identity of a client ends with each run, and a device may never come back, so its
+ * Keeps rights of bounded counters away from clients. The replica ID of a client ends with each run, and a device may never come back, so its
  * rights would be lost. What a client adds is unclaimed, like initial content, until a server needs it.
  */
 public record Unclaimed(boolean isClient) implements RightsRule {
 
-    /** The identity that has the unclaimed rights. No replica runs under it. */
+    /** The replica ID that has the unclaimed rights. No replica runs under it. */
     static final ReplicaId OWNER = InitialContent.unclaimedRights();
 
     /** What an application is told that wants to use rights at a client. */

@@ -56,13 +56,13 @@ public record Settings(
                 configure(Replica.builder(PrintableText.escape(space)).type(substitute), 0));
     }
 
-    /** Returns the builder of the replica of a loaded space. It has a random identity until it resumes that of a lease. */
+    /** Returns the builder of the replica of a loaded space. It has a random replica ID until it resumes that of a lease. */
     public ReplicaBuilder replica(String space, int recentEventBytes) {
         return configure(Replica.builder(PrintableText.escape(space)), recentEventBytes);
     }
 
     private ReplicaBuilder configure(ReplicaBuilder named, int recentEventBytes) {
-        ReplicaBuilder builder = HostSettings.withIdentities(named.codec(codec), Settings::newIdentity);
+        ReplicaBuilder builder = HostSettings.withReplicaIds(named.codec(codec), Settings::newReplicaId);
         HostSettings.share(builder, foreignClasses);
         twins.adopt(builder);
         builder.recentEventBytes(recentEventBytes);
@@ -70,10 +70,10 @@ public record Settings(
         return HostSettings.hosted(isClient ? HostSettings.ofClient(builder) : builder)
                 .storage(Storage.none())
                 .parts()
-                .id(newIdentity());
+                .id(newReplicaId());
     }
 
-    private static ReplicaId newIdentity() {
+    private static ReplicaId newReplicaId() {
         return ReplicaId.of(RANDOM.nextLong());
     }
 }

@@ -25,8 +25,8 @@ final class PartialUploads {
     /* Keeps a client from filling the heap with slices of one byte. */
     private static final int LEAST_SLICE_BYTES = 1 << 10;
 
-    /** A device has at most one such upload for each space. The identity stands for both. */
-    record Sender(String user, ReplicaId identity) {}
+    /** A device has at most one such upload for each space. The replica ID stands for both. */
+    record Sender(String user, ReplicaId replicaId) {}
 
     /** What the server has of one upload. */
     private static final class Partial {

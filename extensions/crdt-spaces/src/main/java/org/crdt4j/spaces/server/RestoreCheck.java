@@ -19,7 +19,7 @@ import org.crdt4j.spaces.sync.SyncReason.Kind;
 
 /**
  * Finds out from the signed version of a client that the database was restored, although the store has not noticed it. The processes have then
- * kept their identities, and give the numbers of lost events to new ones. So the pool of identities is ended, as the store would have done.
+ * kept their replica IDs, and give the numbers of lost events to new ones. So the pool of replica IDs is ended, as the store would have done.
  *
  * <p>If no such number was used in the space yet, the client brings the lost events back as usual. Otherwise the two copies cannot be merged,
  * and the client has to return to that of the server. A process that has used such a number but not stored it yet drops its changes.
@@ -32,7 +32,7 @@ record RestoreCheck(Hub hub, Watch watch, LoadedSpace loaded) {
     /**
      * Compares the signed version with one that the space has had a moment ago.
      *
-     * @throws Exchange.Decline if the client cannot be served with the present identities, or not with its present copy
+     * @throws Exchange.Decline if the client cannot be served with the present replica IDs, or not with its present copy
      */
     void check(VersionVector version) {
         SignedVersion shown = watch.signed;
@@ -64,9 +64,9 @@ record RestoreCheck(Hub hub, Watch watch, LoadedSpace loaded) {
         return loaded.continuations.reusedOf(signed, stamp, version);
     }
 
-    /* Returns those among some identities that a process may still continue. */
-    private List<ReplicaId> inPool(Collection<ReplicaId> identities) {
-        if (identities.isEmpty()) {
+    /* Returns those among some replica IDs that a process may still continue. */
+    private List<ReplicaId> inPool(Collection<ReplicaId> replicaIds) {
+        if (replicaIds.isEmpty()) {
             return List.of();
         }
         Set<Long> pool = hub.spaces.store().identities();
@@ -74,14 +74,14 @@ record RestoreCheck(Hub hub, Watch watch, LoadedSpace loaded) {
             throw afterNewLease();
         }
         return pool.stream()
-                .map(leased -> HeldLease.identity(
+                .map(leased -> HeldLease.replicaId(
                         leased, loaded.name(), loaded.generation().number()))
-                .filter(identities::contains)
+                .filter(replicaIds::contains)
                 .toList();
     }
 
     /* The space may only lag, and so may any read. Only a commit under the lease is sure to see the end of the log. */
-    private boolean areLost(List<ReplicaId> identities, VersionVector signed) {
+    private boolean areLost(List<ReplicaId> replicaIds, VersionVector signed) {
         Store.Head end = endOfLog();
         LoadedSpace.AtHead<VersionVector> present = loaded.atHead(replica -> replica.version());
         LogRead rest =
@@ -90,7 +90,7 @@ record RestoreCheck(Hub hub, Watch watch, LoadedSpace loaded) {
             throw new Exchange.Decline(Frame.Why.LATER);
         }
         return !loaded.isBehind() // the events may be in an entry that this process cannot read
-                && identities.stream()
+                && replicaIds.stream()
                         .anyMatch(origin -> signed.get(origin)
                                 > Math.max(present.result().get(origin), rest.lastEventOf(origin, loaded.replica())));
     }
@@ -118,7 +118,7 @@ record RestoreCheck(Hub hub, Watch watch, LoadedSpace loaded) {
         }
         if (!loaded.lease().lease.endPool()) {
             hub.warn("a device has changes that the database has lost, so it was restored: stop all processes, and"
-                    + " empty the pool of identities of your store");
+                    + " empty the pool of replica IDs of your store");
             return false;
         }
         hub.warn("a device has changes that the database has lost, so it was restored: all processes take new replica"
@@ -131,6 +131,6 @@ record RestoreCheck(Hub hub, Watch watch, LoadedSpace loaded) {
 
     private Exchange.Decline afterNewLease() {
         hub.spaces.verifyLease(loaded);
-        return Exchange.Decline.later(Kind.SERVER_CANNOT_STORE, "the server is taking a new identity after a restore");
+        return Exchange.Decline.later(Kind.SERVER_CANNOT_STORE, "the server is taking a new replica ID after a restore");
     }
 }

@@ -31,7 +31,7 @@ final class Watch {
     /** Whether the space counts against the limit of the connection, which an empty one does not. */
     boolean isCounted;
 
-    /** The sum of the last events of the client's own identities, when it last had changes that it may not upload. */
+    /** The sum of the last events of the client's own replica IDs, when it last had changes that it may not upload. */
     long refusedEvents;
 
     /** The genuine signed version that the client has; null if it must show one. */

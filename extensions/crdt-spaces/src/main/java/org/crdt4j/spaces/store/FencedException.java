@@ -16,13 +16,13 @@ public final class FencedException extends Exception {
         super(
                 restored
                         ? "the store was restored, or a standby has replaced it"
-                        : "the identity was released, or another process has taken it");
+                        : "the replica ID was released, or another process has taken it");
         this.restored = restored;
     }
 
     /**
-     * Returns true if the store was restored or replaced by a standby. It may then lack what it had confirmed, and no process gets the identity
-     * again; but if the lease had expired, another process may have had it before. Otherwise the identity has passed on.
+     * Returns true if the store was restored or replaced by a standby. It may then lack what it had confirmed, and no process gets the replica ID
+     * again; but if the lease had expired, another process may have had it before. Otherwise the replica ID has passed on.
      */
     public boolean restored() {
         return restored;

@@ -50,7 +50,7 @@ public final class MemoryStore implements Store {
         this.random = new SplittableRandom()::nextLong;
     }
 
-    /** Creates an empty store that takes times from the clock, and identities and tags from the generator. */
+    /** Creates an empty store that takes times from the clock, and replica IDs and tags from the generator. */
     public MemoryStore(InstantSource clock, RandomGenerator random) {
         this.clock = Clocks.of(clock);
         this.random = random::nextLong;
@@ -58,31 +58,31 @@ public final class MemoryStore implements Store {
 
     @Override
     public synchronized Lease lease(Duration duration) {
-        long identity = pool.values().stream()
+        long replicaId = pool.values().stream()
                 .filter(MemoryLease::isFree)
                 .map(MemoryLease::identity)
                 .findFirst()
                 .orElseGet(() -> random.getAsLong() | 1);
-        return take(identity, duration);
+        return take(replicaId, duration);
     }
 
     @Override
-    public synchronized Optional<Lease> lease(long identity, Duration duration) {
-        return Optional.ofNullable(pool.get(identity))
+    public synchronized Optional<Lease> lease(long replicaId, Duration duration) {
+        return Optional.ofNullable(pool.get(replicaId))
                 .filter(MemoryLease::isFree)
-                .map(free -> take(identity, duration));
+                .map(free -> take(replicaId, duration));
     }
 
     @Override
-    public synchronized Optional<Lease> leaseIfEnded(long identity, Duration duration) {
-        return Optional.ofNullable(pool.get(identity))
+    public synchronized Optional<Lease> leaseIfEnded(long replicaId, Duration duration) {
+        return Optional.ofNullable(pool.get(replicaId))
                 .filter(last -> last.released)
-                .map(ended -> take(identity, duration));
+                .map(ended -> take(replicaId, duration));
     }
 
-    private Lease take(long identity, Duration duration) {
-        MemoryLease lease = new MemoryLease(identity, duration.toMillis());
-        pool.put(identity, lease);
+    private Lease take(long replicaId, Duration duration) {
+        MemoryLease lease = new MemoryLease(replicaId, duration.toMillis());
+        pool.put(replicaId, lease);
         return lease;
     }
 
@@ -332,13 +332,13 @@ public final class MemoryStore implements Store {
     }
 
     private final class MemoryLease implements Lease {
-        private final long identity;
+        private final long replicaId;
         private final long millis;
         private long expires;
         private boolean released;
 
-        MemoryLease(long identity, long millis) {
-            this.identity = identity;
+        MemoryLease(long replicaId, long millis) {
+            this.replicaId = replicaId;
             this.millis = millis;
             expires = clock.millis() + millis;
         }
@@ -349,7 +349,7 @@ public final class MemoryStore implements Store {
 
         @Override
         public long identity() {
-            return identity;
+            return replicaId;
         }
 
         @Override
@@ -370,7 +370,7 @@ public final class MemoryStore implements Store {
             for (Append append : batch) {
                 Head head = heads.get(append.space());
                 if (head != null && !append.changes().isEmpty()) {
-                    listeners.forEach(listener -> listener.changed(append.space(), head.tag(), identity));
+                    listeners.forEach(listener -> listener.changed(append.space(), head.tag(), replicaId));
                 }
             }
             return heads;
@@ -378,8 +378,8 @@ public final class MemoryStore implements Store {
 
         private Map<String, Head> commit(List<Append> batch, LongUnaryOperator tagging) throws FencedException {
             synchronized (MemoryStore.this) {
-                if (released || pool.get(identity) != this) {
-                    throw new FencedException(!released && !pool.containsKey(identity));
+                if (released || pool.get(replicaId) != this) {
+                    throw new FencedException(!released && !pool.containsKey(replicaId));
                 }
                 long now = clock.millis();
                 long tag = tagging.applyAsLong(random.getAsLong());
@@ -411,7 +411,7 @@ public final class MemoryStore implements Store {
         @Override
         public boolean endPool() {
             synchronized (MemoryStore.this) {
-                if (!released && pool.get(identity) == this) {
+                if (!released && pool.get(replicaId) == this) {
                     pool.clear();
                 }
                 return true;

@@ -59,13 +59,13 @@ final class Disk {
         restore(moment, pool == null ? Set.of() : pool.getValue());
     }
 
-    private void restore(long moment, Set<Long> identities) {
+    private void restore(long moment, Set<Long> replicaIds) {
         writes.removeIf(write -> write.moment > moment);
         pools.tailMap(moment, false).clear();
         store = new MemoryStore(agenda, () -> tag);
         List<Store.Lease> kept = new ArrayList<>();
-        for (long identity : new TreeSet<>(identities)) {
-            tag = identity;
+        for (long replicaId : new TreeSet<>(replicaIds)) {
+            tag = replicaId;
             kept.add(store.lease(Duration.ofDays(1)));
         }
         tag = tags.nextLong();

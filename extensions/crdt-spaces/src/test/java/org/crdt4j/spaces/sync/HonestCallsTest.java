@@ -55,7 +55,7 @@ final class HonestCallsTest {
     void rightsCannotBeGivenToAClient() {
         var seals = server.space("s").boundedCounter("seals");
         seals.increment(10);
-        ReplicaId client = ann.synced("s").lastingIdentity().orElseThrow();
+        ReplicaId client = ann.synced("s").lastingReplicaId().orElseThrow();
         assertThrows(IllegalArgumentException.class, () -> seals.transfer(4, client));
         assertEquals(10, seals.ownRights().intValue());
     }

@@ -135,12 +135,12 @@ final class HostileClientTest {
         return List.of(new Frame.Bye(sentence), new Frame.ByeKind(kind));
     }
 
-    private static Replica writer(ReplicaId identity) {
-        return Replica.builder("eve").parts().id(identity).open();
+    private static Replica writer(ReplicaId replicaId) {
+        return Replica.builder("eve").parts().id(replicaId).open();
     }
 
-    private static byte[] upload(ReplicaId identity, String... items) {
-        try (Replica replica = writer(identity)) {
+    private static byte[] upload(ReplicaId replicaId, String... items) {
+        try (Replica replica = writer(replicaId)) {
             Arrays.stream(items).forEach(replica.<String>set("items")::add);
             return ReplicaHost.of(replica)
                     .sending()
@@ -185,7 +185,7 @@ final class HostileClientTest {
         List<ReplicaId> others =
                 new ArrayList<>(versionIn(eve.ask("list", SignedVersion.NONE)).origins());
         others.add(ReplicaId.of(7));
-        others.add(KEY.identity("another", 1));
+        others.add(KEY.replicaId("another", 1));
 
         for (ReplicaId other : others) {
             assertEquals(
@@ -196,7 +196,7 @@ final class HostileClientTest {
         assertEquals(List.of(), List.copyOf(heard));
         assertEquals(
                 Frame.Verdict.WRITABLE,
-                eve.upload("list", upload(KEY.identity("list", 1), "own")).verdict());
+                eve.upload("list", upload(KEY.replicaId("list", 1), "own")).verdict());
     }
 
     @Test
@@ -247,7 +247,7 @@ final class HostileClientTest {
         Raw eve = new Raw(restored).logIn();
         eve.ask("list", new SignedVersion(0, versionIn(state), state.signature()));
 
-        assertEquals(Frame.Verdict.REFUSED, bringBack(eve, KEY.identity("list", 1)));
+        assertEquals(Frame.Verdict.REFUSED, bringBack(eve, KEY.replicaId("list", 1)));
         eve.say(new Frame.BringsBack("list"));
         assertEquals(
                 Frame.Verdict.WRITABLE,
@@ -256,7 +256,7 @@ final class HostileClientTest {
         done(restored.space("list").confirm(() -> add(restored.space("list"), "newer")));
         for (int step = 1; step < 40; step++) {
             restored.tick(Duration.ofSeconds(15));
-            assertEquals(Frame.Verdict.REFUSED, bringBack(eve, KEY.identity("list", 1)));
+            assertEquals(Frame.Verdict.REFUSED, bringBack(eve, KEY.replicaId("list", 1)));
         }
         assertEquals(Frame.Verdict.REFUSED, bringBackRemoval(eve, backup, 2, "newer"));
         assertEquals(Frame.Verdict.WRITABLE, bringBackRemoval(eve, backup, 3, "milk"));
@@ -264,8 +264,8 @@ final class HostileClientTest {
         assertEquals(Frame.Verdict.REFUSED, bringBackRemoval(eve, backup, 4, "tea"));
     }
 
-    private static Frame.Verdict bringBackRemoval(Raw client, Store store, int identity, String item) {
-        try (Replica replica = writer(KEY.identity("list", identity))) {
+    private static Frame.Verdict bringBackRemoval(Raw client, Store store, int replicaId, String item) {
+        try (Replica replica = writer(KEY.replicaId("list", replicaId))) {
             new LogRead(store.read("list", 0), "list", 0).applyTo(replica);
             VersionVector stored = replica.version();
             replica.set("items").remove(item);
@@ -293,7 +293,7 @@ final class HostileClientTest {
         eve.ask("list", SignedVersion.NONE);
         assertEquals(
                 Frame.Verdict.READ_ONLY,
-                eve.upload("list", upload(KEY.identity("list", 1), "a")).verdict());
+                eve.upload("list", upload(KEY.replicaId("list", 1), "a")).verdict());
         assertEquals(Set.of(), items(server.space("list")));
 
         eve.say(new Frame.Watch(List.of("absent", "private"), List.of(0L)));
@@ -315,7 +315,7 @@ final class HostileClientTest {
         System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 300; round++) {
-            byte[] upload = upload(KEY.identity("list", round), "a", "b");
+            byte[] upload = upload(KEY.replicaId("list", round), "a", "b");
             List<Frame> frames = List.of(
                     new Frame.Sync("list", null, false, NOTHING, upload),
                     new Frame.Sync(
@@ -412,7 +412,7 @@ final class HostileClientTest {
         Raw eve = new Raw().logIn();
         for (int space = 0; space < 100; space++) {
             eve.ask("list/" + space, SignedVersion.NONE);
-            eve.upload("list/" + space, upload(KEY.identity("list/" + space, 1), "a"));
+            eve.upload("list/" + space, upload(KEY.replicaId("list/" + space, 1), "a"));
         }
         stored(server.space("more"), () -> add(server.space("more"), "rye"));
         eve.say(new Frame.Sync("more", SignedVersion.NONE, false, NOTHING, new byte[0]));

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store.Lease;
 
-/** The laws of the pool of identities. */
+/** The laws of the pool of replica IDs. */
 final class LeaseRules {
     private static final Duration BRIEF = Duration.ofMillis(1);
 
@@ -36,10 +36,10 @@ final class LeaseRules {
         t.equal("the pool has them all", taken, t.store.identities());
         for (long identity : taken) {
             t.holds(
-                    "a held identity is not given away",
+                    "a held replica ID is not given away",
                     t.store.lease(identity, LONG).isEmpty());
         }
-        t.holds("an unknown identity is not created", t.store.lease(0, LONG).isEmpty());
+        t.holds("an unknown replica ID is not created", t.store.lease(0, LONG).isEmpty());
     }
 
     private static void identitiesAreReused(Trial t) throws FencedException {
@@ -47,8 +47,8 @@ final class LeaseRules {
         first.release();
         t.refused("a released lease", FencedException.class, () -> first.append(List.of()));
         Lease second = t.store.lease(BRIEF);
-        t.equal("a released identity is next", first.identity(), second.identity());
-        Lease third = t.await("an expired identity is reused", () -> {
+        t.equal("a released replica ID is next", first.identity(), second.identity());
+        Lease third = t.await("an expired replica ID is reused", () -> {
             Lease next = t.store.lease(LONG);
             return Optional.of(next).filter(each -> each.identity() == first.identity());
         });

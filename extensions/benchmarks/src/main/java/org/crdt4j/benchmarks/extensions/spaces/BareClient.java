@@ -40,7 +40,7 @@ final class BareClient implements SocketSession {
         DeviceKey key = new DeviceKey(secret);
         replica = Replica.builder("device")
                 .parts()
-                .id(key.identity(space, space.hashCode()))
+                .id(key.replicaId(space, space.hashCode()))
                 .open();
         connection = network.connect("ann", this).join();
         synchronized (this) {

@@ -22,7 +22,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
-import org.crdt4j.spaces.replica.initial.IdentityChange;
+import org.crdt4j.spaces.replica.initial.ReplicaIdChange;
 import org.crdt4j.spaces.replica.initial.InitialEvents;
 import org.crdt4j.spaces.replica.initial.InitialIds;
 import org.crdt4j.spaces.replica.upload.EmptyEvents;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the log of a replica that has never had a server the queue of a device. No entry is left out, so each keeps its numbers and its
- * content, and only gets an identity of the device.
+ * content, and only gets a replica ID of the device.
  */
 @InternalApi
 public final class Adoption {
@@ -52,12 +52,12 @@ public final class Adoption {
     }
 
     /**
-     * Returns a log with other identities. No other thread may use the replicas.
+     * Returns a log with other replica IDs. No other thread may use the replicas.
      *
      * @param source has read the messages
      * @param target an empty replica, which reads the result
-     * @param writers the identities that are replaced
-     * @param identities supplies a random new identity each time
+     * @param writers the replica IDs that are replaced
+     * @param replicaIds supplies a random new replica ID each time
      * @param initial the messages of the initial content that was written to the source
      * @throws org.crdt4j.error.CrdtException if an object cannot be read
      */
@@ -66,18 +66,18 @@ public final class Adoption {
             Replica source,
             Replica target,
             Set<ReplicaId> writers,
-            Supplier<ReplicaId> identities,
+            Supplier<ReplicaId> replicaIds,
             List<byte[]> initial) {
         Adoption adoption = new Adoption(source, target);
-        adoption.choose(messages, writers, identities);
-        IdentityChange change = new IdentityChange(adoption.codec, adoption::successorOf);
+        adoption.choose(messages, writers, replicaIds);
+        ReplicaIdChange change = new ReplicaIdChange(adoption.codec, adoption::successorOf);
         for (byte[] message : messages) {
             adoption.withoutInternalObjects(message, writers)
                     .forEach(each ->
                             adoption.add(change.apply(each, source.parts().knownTypes())));
         }
         ReplicaHost.of(target).atomically(() -> {
-            initial.forEach(content -> adoption.repeatDeletion(content, identities));
+            initial.forEach(content -> adoption.repeatDeletion(content, replicaIds));
             adoption.after.values().forEach(adoption::finish);
             return true;
         });
@@ -103,24 +103,24 @@ public final class Adoption {
         return messages.isEmpty() ? List.of(message) : messages;
     }
 
-    /* Each new identity takes the place of the old one in the order of all identities that the log names. */
-    private void choose(List<byte[]> messages, Set<ReplicaId> writers, Supplier<ReplicaId> identities) {
+    /* Each new replica ID takes the place of the old one in the order of all replica IDs that the log names. */
+    private void choose(List<byte[]> messages, Set<ReplicaId> writers, Supplier<ReplicaId> replicaIds) {
         NavigableSet<Long> named = new TreeSet<>(Long::compareUnsigned);
-        IdentityChange collecting = new IdentityChange(codec, identity -> {
-            named.add(identity.id());
-            return identity;
+        ReplicaIdChange collecting = new ReplicaIdChange(codec, replicaId -> {
+            named.add(replicaId.id());
+            return replicaId;
         });
         messages.forEach(message -> collecting.apply(message, source.parts().knownTypes()));
         for (ReplicaId writer : new TreeSet<>(writers)) {
             Long low = named.lower(writer.id());
             Long high = named.higher(writer.id());
             named.remove(writer.id());
-            ReplicaId next = identities.get();
+            ReplicaId next = replicaIds.get();
             for (int attempt = 0; !isBetween(low, next.id(), high); attempt++) {
                 if (attempt == MAX_ATTEMPTS) {
-                    throw new IllegalStateException("no identity can take the place of " + writer);
+                    throw new IllegalStateException("no replica ID can take the place of " + writer);
                 }
-                next = identities.get();
+                next = replicaIds.get();
             }
             named.add(next.id());
             before.put(writer.id(), writer);
@@ -133,17 +133,17 @@ public final class Adoption {
                 && (high == null || Long.compareUnsigned(id, high) < 0);
     }
 
-    private ReplicaId successorOf(ReplicaId identity) {
-        ReplicaId from = before.get(identity.id());
-        ReplicaId to = after.get(identity.id());
-        return from == null || to == null ? identity : IdentityChange.moved(identity, from, to);
+    private ReplicaId successorOf(ReplicaId replicaId) {
+        ReplicaId from = before.get(replicaId.id());
+        ReplicaId to = after.get(replicaId.id());
+        return from == null || to == null ? replicaId : ReplicaIdChange.moved(replicaId, from, to);
     }
 
     /*
      * The source may have deleted initial content and dropped its object. The server may have the same content, and has to hear of that. The
-     * deletion is a change of the user, which a rule may refuse, so it gets an identity of the device.
+     * deletion is a change of the user, which a rule may refuse, so it gets a replica ID of the device.
      */
-    private void repeatDeletion(byte[] message, Supplier<ReplicaId> identities) {
+    private void repeatDeletion(byte[] message, Supplier<ReplicaId> replicaIds) {
         Message.Push content = (Message.Push) codec.decode(MessageFormat.INSTANCE, message);
         CrdtType<?, ?, ?> type = source.parts().knownTypes().find(content.row().type());
         boolean isKept = target.parts()
@@ -155,11 +155,11 @@ public final class Adoption {
         boolean isInEffect = target.version().get(content.origin()) > 0
                 && !InitialContent.isWithdrawnIn(target.version(), content.origin());
         if (!isKept && isInEffect && type instanceof CausalType<?, ?, ?>) {
-            add(encode(new InitialEvents(codec).removal(type, content, identities.get())));
+            add(encode(new InitialEvents(codec).removal(type, content, replicaIds.get())));
         }
     }
 
-    /* No replica runs under the identity again, so it gives up its rights. Its last event has to be on an object that is uploaded, or the
+    /* No replica runs under the replica ID again, so it gives up its rights. Its last event has to be on an object that is uploaded, or the
      * server would never have all its events. */
     private void finish(ReplicaId writer) {
         boolean endsOnAnObject = false;

@@ -43,8 +43,8 @@ public final class HostSettings {
     }
 
     /** Like {@link ReplicaBuilder#random}, whose parameter has a type that Android lacks. */
-    public static ReplicaBuilder withIdentities(ReplicaBuilder settings, Supplier<ReplicaId> identities) {
-        settings.parts().setIdentities(identities);
+    public static ReplicaBuilder withReplicaIds(ReplicaBuilder settings, Supplier<ReplicaId> replicaIds) {
+        settings.parts().setIdentities(replicaIds);
         return settings;
     }
 

@@ -145,14 +145,14 @@ public final class Housekeeping {
                 .toList());
     }
 
-    /** Sets which identities get the rights of bounded counters that this replica creates or transfers. */
+    /** Sets which replica IDs get the rights of bounded counters that this replica creates or transfers. */
     public void setRightsRule(RightsRule rule) {
-        state.identity().setRightsRule(rule);
+        state.replicaId().setRightsRule(rule);
     }
 
     /** Sets what returns, for the name of an object, the time that new operations on it have to follow. It is called within updates. */
     public void setAbsentOperations(Function<String, HybridTimestamp> latest) {
-        state.identity().setAbsentOperations(latest);
+        state.replicaId().setAbsentOperations(latest);
     }
 
     /** Sets whether the times to live apply only when the host calls {@code expire}, and not also before a digest. */

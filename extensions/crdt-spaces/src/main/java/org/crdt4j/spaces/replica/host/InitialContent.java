@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public final class InitialContent {
 
-    /** The event that an object is to get. Its identity is one of {@linkplain #isContent content} unless the object exists already. */
+    /** The event that an object is to get. Its replica ID is one of {@linkplain #isContent content} unless the object exists already. */
     @InternalApi
     @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
-    public record Event(ReplicaId identity, byte[] message) {}
+    public record Event(ReplicaId replicaId, byte[] message) {}
 
     private final ReplicaHost host;
     private final Replica replica;
@@ -56,22 +56,22 @@ public final class InitialContent {
         events = new InitialEvents(state.codec());
     }
 
-    /** Returns whether an identity is one of those that initial content uses. No replica runs under one, and any writer may pass them on. */
-    public static boolean isInitial(ReplicaId identity) {
-        return InitialIds.isInitial(identity);
+    /** Returns whether a replica ID is one of those that initial content uses. No replica runs under one, and any writer may pass them on. */
+    public static boolean isInitial(ReplicaId replicaId) {
+        return InitialIds.isInitial(replicaId);
     }
 
-    /** Returns whether the event of an identity adds initial content. */
-    public static boolean isContent(ReplicaId identity) {
-        return InitialIds.is(Kind.CONTENT, identity);
+    /** Returns whether the event of a replica ID adds initial content. */
+    public static boolean isContent(ReplicaId replicaId) {
+        return InitialIds.is(Kind.CONTENT, replicaId);
     }
 
-    /** Returns a number that the initial identities of one object share. */
-    public static long objectOf(ReplicaId identity) {
-        return InitialIds.objectOf(identity);
+    /** Returns a number that the initial replica IDs of one object share. */
+    public static long objectOf(ReplicaId replicaId) {
+        return InitialIds.objectOf(replicaId);
     }
 
-    /** Returns whether a version has the event that removes the initial content of an identity again. */
+    /** Returns whether a version has the event that removes the initial content of a replica ID again. */
     public static boolean isWithdrawnIn(VersionVector version, ReplicaId content) {
         return version.get(InitialIds.withdrawalOf(content)) > 0;
     }
@@ -83,7 +83,7 @@ public final class InitialContent {
         return objects;
     }
 
-    /** Returns the identity that has the rights of bounded counters which no process has taken yet. */
+    /** Returns the replica ID that has the rights of bounded counters which no process has taken yet. */
     public static ReplicaId unclaimedRights() {
         return InitialIds.SHARED;
     }
@@ -160,7 +160,7 @@ public final class InitialContent {
     /** Applies an event unless its object has been initialised or written meanwhile, and returns whether it did. */
     public boolean add(Event event) {
         return host.atomically(() -> {
-            boolean isWritten = isContent(event.identity)
+            boolean isWritten = isContent(event.replicaId)
                     && host.log().objectsIn(List.of(event.message)).stream().anyMatch(this::exists);
             return !isWritten && complete(event);
         });
@@ -169,7 +169,7 @@ public final class InitialContent {
     /** Applies an event that another process may have stored, unless its object has been initialised. Returns whether it did. */
     public boolean complete(Event event) {
         return host.atomically(() -> {
-            if (objectsOf(state.version()).contains(objectOf(event.identity))) {
+            if (objectsOf(state.version()).contains(objectOf(event.replicaId))) {
                 return false;
             }
             host.log().replay(List.of(event.message));
@@ -178,7 +178,7 @@ public final class InitialContent {
     }
 
     /**
-     * Returns the initial content in an upload that is new here, with one event for each identity. Content that the upload also withdraws is
+     * Returns the initial content in an upload that is new here, with one event for each replica ID. Content that the upload also withdraws is
      * left out. Changes nothing.
      *
      * @throws org.crdt4j.error.CrdtException if the upload cannot be applied
@@ -211,7 +211,7 @@ public final class InitialContent {
         return content;
     }
 
-    /** Returns the identities of the content here that a server with some version lacks or has withdrawn. */
+    /** Returns the replica IDs of the content here that a server with some version lacks or has withdrawn. */
     public List<ReplicaId> inDoubt(VersionVector server) {
         VersionVector own = replica.version();
         return own.origins().stream()
@@ -225,7 +225,7 @@ public final class InitialContent {
      * of the server is applied.
      *
      * @param doubtful the messages of the events that are {@linkplain #inDoubt in doubt}
-     * @param isOwn whether an identity is one of this device
+     * @param isOwn whether a replica ID is one of this device
      */
     public List<byte[]> tooLate(
             List<byte[]> answer, VersionVector server, List<byte[]> doubtful, Predicate<ReplicaId> isOwn) {
@@ -290,7 +290,7 @@ public final class InitialContent {
 
     /**
      * Deletes the edits of some initial content, if the log has them only as a part of a state. The result issues them again on what their
-     * object has by then, under a new identity, and returns the push for that; it is not applied yet.
+     * object has by then, under a new replica ID, and returns the push for that; it is not applied yet.
      */
     public Function<ReplicaId, Optional<byte[]>> takeEditsOf(byte[] message) {
         Message.Push content = decode(message);
@@ -299,7 +299,7 @@ public final class InitialContent {
         if (edits.isPresent()) {
             replica.object(object.name(), object.type()).delete();
         }
-        return identity -> edits.flatMap(entry -> entry.issue(state, host.parts.knownTypes(), identity))
+        return replicaId -> edits.flatMap(entry -> entry.issue(state, host.parts.knownTypes(), replicaId))
                 .map(push -> Uploads.message(List.of(push), state.codec()));
     }
 

@@ -103,12 +103,12 @@ public record OwnChanges(
                 replica.parts().state().codec(), replica.parts().knownTypes(), from, messages);
     }
 
-    /** Takes entries of the queue that were issued again under an identity of their own, before the replica has followed that step. */
+    /** Takes entries of the queue that were issued again under a replica ID of their own, before the replica has followed that step. */
     public static OwnChanges ofReissued(Replica replica, VersionVector from, List<byte[]> messages) {
         return ReplicaHost.of(replica).atomically(() -> of(replica, from, messages, null));
     }
 
-    /* The sources are null for a new identity, which has no earlier totals. */
+    /* The sources are null for a new replica ID, which has no earlier totals. */
     private static OwnChanges of(
             Replica replica, VersionVector from, List<byte[]> messages, @Nullable Sources sources) {
         List<byte[]> found = new ArrayList<>();

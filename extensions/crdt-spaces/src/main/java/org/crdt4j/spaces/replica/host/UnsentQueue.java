@@ -126,11 +126,11 @@ public final class UnsentQueue {
      * Goes back to the state of the server, and issues the entries again. It changes nothing: the caller stores the result, and lets the
      * replica {@linkplain #follow follow} it before any other change.
      *
-     * @param identities supplies unused identities of the device
+     * @param replicaIds supplies unused replica IDs of the device
      * @return empty if the log has some unsent events only as a part of a state, or if an entry cannot be held back
      */
     public <R> Optional<Reissued<R>> reissue(
-            Log log, VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> identities) {
+            Log log, VersionVector confirmed, Verdicts<R> verdicts, Supplier<ReplicaId> replicaIds) {
         return host.atomically(() -> divide(log, confirmed).flatMap(parts -> {
             Set<String> objects = new HashSet<>();
             parts.unsent()
@@ -140,7 +140,7 @@ public final class UnsentQueue {
                 checkIsWhole(atServer.version(), parts.unsent());
                 return ReplicaHost.of(atServer)
                         .atomically(
-                                () -> new Reissuer<>(messages, atServer.parts().state(), state, verdicts, identities)
+                                () -> new Reissuer<>(messages, atServer.parts().state(), state, verdicts, replicaIds)
                                         .issue(parts.unsent()));
             }
         }));
@@ -150,7 +150,7 @@ public final class UnsentQueue {
      * Returns replacements for the entries with times that the server would refuse, in which these have the present time. It changes nothing.
      * There are none if the log has some unsent events only as a part of a state.
      *
-     * @param isOwn tells the identities of the device
+     * @param isOwn tells the replica IDs of the device
      */
     public List<byte[]> withPresentTimes(Log log, VersionVector confirmed, Predicate<ReplicaId> isOwn) {
         return host.atomically(() -> {

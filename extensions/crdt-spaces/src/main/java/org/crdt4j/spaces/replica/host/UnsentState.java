@@ -72,9 +72,9 @@ public final class UnsentState {
     /**
      * Returns an upload with the confirmed changes that a server lacks, and with no others; empty if the log cannot tell them apart.
      *
-     * @param log its settings give an identity of the device that has no events
+     * @param log its settings give a replica ID of the device that has no events
      * @param initial supplies the initial content that was written on the device
-     * @param isUnjudged tells the identities whose pushes may have values that no rule has seen, because their upload has replaced them
+     * @param isUnjudged tells the replica IDs whose pushes may have values that no rule has seen, because their upload has replaced them
      */
     public Optional<Lost> lost(
             Supplier<UnsentQueue.Log> log,
@@ -138,10 +138,10 @@ public final class UnsentState {
     }
 
     /*
-     * A server joins what it gets back only within a run: consecutive pushes of one origin in one part. If some identities change an object in
+     * A server joins what it gets back only within a run: consecutive pushes of one origin in one part. If some replica IDs change an object in
      * several runs, it would store and report the values in between.
      */
-    private boolean showsStepsOf(Predicate<ReplicaId> identities, List<byte[]> upload) {
+    private boolean showsStepsOf(Predicate<ReplicaId> replicaIds, List<byte[]> upload) {
         Map<String, Integer> runOfObject = new HashMap<>();
         int run = 0;
         for (byte[] bytes : upload) {
@@ -149,7 +149,7 @@ public final class UnsentState {
             for (Message.AnyPush push : PushJoin.pushesIn(messages.decode(bytes))) {
                 run += push.origin().equals(origin) ? 0 : 1;
                 origin = push.origin();
-                for (Message.Part part : identities.test(origin) ? QueueLog.partsOf(push) : List.<Message.Part>of()) {
+                for (Message.Part part : replicaIds.test(origin) ? QueueLog.partsOf(push) : List.<Message.Part>of()) {
                     Integer earlier = runOfObject.put(part.row().name(), run);
                     if (earlier != null && earlier != run) {
                         return true;
@@ -231,7 +231,7 @@ public final class UnsentState {
         return objects;
     }
 
-    /** Returns the last event of each identity on an object, as far as it is beyond a version. */
+    /** Returns the last event of each replica ID on an object, as far as it is beyond a version. */
     public List<Dot> lastEventsOn(String object, VersionVector seen) {
         List<Dot> events = new ArrayList<>();
         state.objects()

@@ -42,19 +42,19 @@ public final class InitialEvents {
                 throw refusal(draft, "at all: write it with update(...) in one place");
             }
             byte[] content = copy(draft, InitialIds.SHARED).row().content();
-            Message.Push push = copy(draft, identity(Kind.CONTENT, draft, content));
+            Message.Push push = copy(draft, replicaId(Kind.CONTENT, draft, content));
             return codec.decode(draft.type().format(), content).isBottom() ? Optional.empty() : Optional.of(push);
         } else if (isClient && (draft.operations().isPresent() || written instanceof BoundedCounter)) {
             throw refusal(draft, "at a client: initialise it at the server");
         }
         byte[] state = codec.encode(draft.type().format(), written.state());
-        ReplicaId identity = identity(Kind.CONTENT, draft, state);
+        ReplicaId replicaId = replicaId(Kind.CONTENT, draft, state);
         if (draft.operations().isEmpty()) {
-            return Optional.of(push(identity, 1, draft, state));
+            return Optional.of(push(replicaId, 1, draft, state));
         }
-        byte[] renamed = new IdentityChange(codec, origin -> IdentityChange.moved(origin, InitialIds.SHARED, identity))
+        byte[] renamed = new ReplicaIdChange(codec, origin -> ReplicaIdChange.moved(origin, InitialIds.SHARED, replicaId))
                 .apply(draft.type().format(), state);
-        return Optional.of(push(identity, draft.clock().contiguous(InitialIds.SHARED), draft, renamed));
+        return Optional.of(push(replicaId, draft.clock().contiguous(InitialIds.SHARED), draft, renamed));
     }
 
     private static IllegalArgumentException refusal(ObjectEntry<?, ?, ?> draft, String advice) {
@@ -64,8 +64,8 @@ public final class InitialEvents {
 
     /* The content is written again from its value, so that the dots do not depend on the order in which the application has iterated. */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Message.Push copy(
-            ObjectEntry<T, D, C> draft, ReplicaId identity) {
-        ReplicaContext context = context(identity, 0);
+            ObjectEntry<T, D, C> draft, ReplicaId replicaId) {
+        ReplicaContext context = context(replicaId, 0);
         T copy = draft.type().create(context);
         try {
             Restoring.restore(copy, draft.crdt());
@@ -73,8 +73,8 @@ public final class InitialEvents {
             throw refusal(draft, "at all: write it with update(...) in one place");
         }
         return push(
-                identity,
-                context.context().max(identity),
+                replicaId,
+                context.context().max(replicaId),
                 draft,
                 codec.encode(draft.type().format(), copy.state()));
     }
@@ -82,7 +82,7 @@ public final class InitialEvents {
     /** Returns the event that records that an object had content before it was initialised. */
     public <D extends Delta<D>> Message.Push skipped(ObjectEntry<?, D, ?> object) {
         byte[] nothing = codec.encode(object.type().format(), object.type().bottom());
-        return push(identity(Kind.SKIPPED, object, new byte[0]), 1, object, nothing);
+        return push(replicaId(Kind.SKIPPED, object, new byte[0]), 1, object, nothing);
     }
 
     /** Returns the event that removes all content of an initial event, whose type has dots. It is the same at every replica. */
@@ -90,31 +90,31 @@ public final class InitialEvents {
         return removal(type, content, InitialIds.withdrawalOf(content.origin()));
     }
 
-    /** Like {@link #withdrawal}, as the first event of any identity. */
+    /** Like {@link #withdrawal}, as the first event of any replica ID. */
     @SuppressWarnings("unchecked") // the delta of an object has the class that its type names
     public <T extends Crdt<D, C>, D extends Delta<D>, C> Message.Push removal(
-            CrdtType<T, D, C> type, Message.Push content, ReplicaId identity) {
-        ReplicaContext context = context(identity, 0);
+            CrdtType<T, D, C> type, Message.Push content, ReplicaId replicaId) {
+        ReplicaContext context = context(replicaId, 0);
         T copy = type.create(context);
         copy.join(codec.decode(type.format(), content.row().content()));
         byte[] removal = codec.encode(type.format(), (D) ((CausalCrdt<?, ?>) copy).removeAll());
-        long last = Math.max(1, context.context().max(identity));
+        long last = Math.max(1, context.context().max(replicaId));
         return new Message.Push(
-                identity, 1, last, 0, Message.Row.ofDelta(content.row().name(), type, removal));
+                replicaId, 1, last, 0, Message.Row.ofDelta(content.row().name(), type, removal));
     }
 
-    private static ReplicaId identity(Kind kind, ObjectEntry<?, ?, ?> object, byte[] content) {
+    private static ReplicaId replicaId(Kind kind, ObjectEntry<?, ?, ?> object, byte[] content) {
         return InitialIds.of(kind, object.name(), object.type().name(), content);
     }
 
-    private static Message.Push push(ReplicaId identity, long last, ObjectEntry<?, ?, ?> object, byte[] content) {
+    private static Message.Push push(ReplicaId replicaId, long last, ObjectEntry<?, ?, ?> object, byte[] content) {
         return new Message.Push(
-                identity, 1, Math.max(1, last), 0, Message.Row.ofDelta(object.name(), object.type(), content));
+                replicaId, 1, Math.max(1, last), 0, Message.Row.ofDelta(object.name(), object.type(), content));
     }
 
     /** Returns the context of an object outside of any replica, whose clock stands still. */
-    public static ReplicaContext context(ReplicaId identity, long seconds) {
+    public static ReplicaContext context(ReplicaId replicaId, long seconds) {
         return ReplicaContext.of(
-                identity, new HybridClock(Clock.fixed(Instant.ofEpochSecond(seconds), ZoneOffset.UTC)), () -> 0);
+                replicaId, new HybridClock(Clock.fixed(Instant.ofEpochSecond(seconds), ZoneOffset.UTC)), () -> 0);
     }
 }

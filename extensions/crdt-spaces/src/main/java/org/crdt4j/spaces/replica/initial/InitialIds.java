@@ -8,12 +8,12 @@ import java.security.NoSuchAlgorithmException;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * The identities of initial content. The incarnation is 2^28, plus the kind times 2^26, plus 26 bits of a hash of the object's name and type.
+ * The replica IDs of initial content. The incarnation is 2^28, plus the kind times 2^26, plus 26 bits of a hash of the object's name and type.
  * The id has 24 more bits of that hash, and then 40 bits of a hash of the content.
  */
 public final class InitialIds {
 
-    /** What the one event of an identity says. The codes are part of the stored format. */
+    /** What the one event of a replica ID says. The codes are part of the stored format. */
     public enum Kind {
         /** It adds the initial content. */
         CONTENT(0),
@@ -21,7 +21,7 @@ public final class InitialIds {
         WITHDRAWN(1),
         /** It changes nothing, and records that the object had content before it was initialised. */
         SKIPPED(2),
-        /** The identity belongs to no object. */
+        /** The replica ID belongs to no object. */
         COMMON(3);
 
         private final int code;
@@ -36,12 +36,12 @@ public final class InitialIds {
     private static final int OBJECT_MASK = (1 << KIND_SHIFT) - 1;
     private static final int CONTENT_BITS = 40;
 
-    /** Types without dots count their initial content under this identity, so that different contents never add up. No replica runs as it. */
+    /** Types without dots count their initial content under this replica ID, so that different contents never add up. No replica runs as it. */
     public static final ReplicaId SHARED = common(0);
 
     private InitialIds() {}
 
-    /** Returns an identity that belongs to no object. Those from 1 on are for copies whose events are never sent. */
+    /** Returns a replica ID that belongs to no object. Those from 1 on are for copies whose events are never sent. */
     static ReplicaId common(int number) {
         return new ReplicaId(0x6372_6474_346A_0002L + number, FIRST | Kind.COMMON.code << KIND_SHIFT);
     }
@@ -60,21 +60,21 @@ public final class InitialIds {
         }
     }
 
-    public static boolean isInitial(ReplicaId identity) {
-        return identity.belongsToInitialContent();
+    public static boolean isInitial(ReplicaId replicaId) {
+        return replicaId.belongsToInitialContent();
     }
 
-    public static boolean is(Kind kind, ReplicaId identity) {
-        return isInitial(identity) && (identity.incarnation() - FIRST) >>> KIND_SHIFT == kind.code;
+    public static boolean is(Kind kind, ReplicaId replicaId) {
+        return isInitial(replicaId) && (replicaId.incarnation() - FIRST) >>> KIND_SHIFT == kind.code;
     }
 
-    /** Returns the identity that withdraws some content. */
+    /** Returns the replica ID that withdraws some content. */
     public static ReplicaId withdrawalOf(ReplicaId content) {
         return new ReplicaId(content.id(), content.incarnation() | Kind.WITHDRAWN.code << KIND_SHIFT);
     }
 
-    /** Returns a number that all identities of one object share. */
-    public static long objectOf(ReplicaId identity) {
-        return (identity.id() >>> CONTENT_BITS) << KIND_SHIFT | (identity.incarnation() & OBJECT_MASK);
+    /** Returns a number that all replica IDs of one object share. */
+    public static long objectOf(ReplicaId replicaId) {
+        return (replicaId.id() >>> CONTENT_BITS) << KIND_SHIFT | (replicaId.incarnation() & OBJECT_MASK);
     }
 }

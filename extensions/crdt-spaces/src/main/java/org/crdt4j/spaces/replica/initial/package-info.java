@@ -3,11 +3,11 @@
  * Content that is written before a replica has met the others. {@code InitialContent} and {@code Adoption} call it.
  *
  * <ul>
- *   <li>{@code InitialEvents} makes the initial content of an object one event, whose identity is a hash of the content. So replicas that write
+ *   <li>{@code InitialEvents} makes the initial content of an object one event, whose replica ID is a hash of the content. So replicas that write
  *       the same content make the same event, and later changes refer to the same dots.
- *   <li>{@code InitialIds} has the layout of these identities. The version of a replica therefore says which objects have had initial content,
+ *   <li>{@code InitialIds} has the layout of these replica IDs. The version of a replica therefore says which objects have had initial content,
  *       also when they were deleted and dropped.
- *   <li>{@code IdentityChange} gives all events of some identities to others.
+ *   <li>{@code ReplicaIdChange} gives all events of some replica IDs to others.
  * </ul>
  */
 @NullMarked

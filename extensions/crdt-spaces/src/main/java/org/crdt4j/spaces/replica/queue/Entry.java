@@ -12,13 +12,13 @@ import org.crdt4j.causality.ReplicaId;
  * @param objects the names of the application's objects that it changes; none if only its numbers are left
  * @param bytes the size of its content
  * @param isTooLarge whether it has a value that no upload can take
- * @param buildsOn the identities whose events it may refer to. They are known only for the objects that were asked about
+ * @param buildsOn the replica IDs whose events it may refer to. They are known only for the objects that were asked about
  */
 @InternalApi
 public record Entry(
         CausalContext events, Set<String> objects, long bytes, boolean isTooLarge, Set<ReplicaId> buildsOn) {
 
-    /** Returns the identity that has made it. */
+    /** Returns the replica ID that has made it. */
     public ReplicaId origin() {
         return events.origin(0);
     }

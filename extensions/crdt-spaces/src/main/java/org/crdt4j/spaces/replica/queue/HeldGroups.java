@@ -18,7 +18,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.spaces.replica.queue.Verdicts.Outcome;
 
 /**
- * Decides which held-back entries get a new identity in a step, and which of them share one. An identity stays in the version of the space,
+ * Decides which held-back entries get a new replica ID in a step, and which of them share one. A replica ID stays in the version of the space,
  * and the application sees its entries as one piece of work. So the entries of an earlier step keep theirs, unless that piece changes. Used once.
  */
 final class HeldGroups<R> {
@@ -74,7 +74,7 @@ final class HeldGroups<R> {
         return connected(moving);
     }
 
-    /* The entries of an earlier identity were added to the log together. Each other entry is a run by itself. */
+    /* The entries of an earlier replica ID were added to the log together. Each other entry is a run by itself. */
     private List<List<QueuedEntry<R>>> runsOf(List<QueuedEntry<R>> entries) {
         Map<Object, List<QueuedEntry<R>>> runs = new LinkedHashMap<>();
         for (QueuedEntry<R> entry : entries) {
@@ -129,7 +129,7 @@ final class HeldGroups<R> {
         return leader;
     }
 
-    /** Returns the earlier identities whose entries do not stay. */
+    /** Returns the earlier replica IDs whose entries do not stay. */
     Set<ReplicaId> ended() {
         Set<ReplicaId> known = new HashSet<>(ended);
         known.retainAll(earlier);

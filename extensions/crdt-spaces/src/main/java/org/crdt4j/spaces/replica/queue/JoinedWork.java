@@ -22,7 +22,7 @@ import org.crdt4j.spaces.replica.upload.PushJoin;
  */
 public final class JoinedWork {
 
-    /* No replica has this identity. */
+    /* No replica has this replica ID. */
     private static final ReplicaId READER = new ReplicaId(0x6372_6474_346A_0010L, 0);
 
     private final QueueLog log;

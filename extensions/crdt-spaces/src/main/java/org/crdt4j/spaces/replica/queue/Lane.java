@@ -10,7 +10,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.spaces.replica.upload.PushJoin;
 
-/** The identity under which entries are issued, and their numbers: those that they have, or the next ones of a new identity. Not thread-safe. */
+/** The replica ID under which entries are issued, and their numbers: those that they have, or the next ones of a new replica ID. Not thread-safe. */
 final class Lane {
 
     final Purpose purpose;
@@ -38,9 +38,9 @@ final class Lane {
         return new Lane(Purpose.HOLD_BACK, ReplicaId.of(0), true);
     }
 
-    /** Returns the lane of an identity that has no events. */
-    static Lane of(Purpose purpose, ReplicaId identity) {
-        return new Lane(purpose, identity, false);
+    /** Returns the lane of a replica ID that has no events. */
+    static Lane of(Purpose purpose, ReplicaId replicaId) {
+        return new Lane(purpose, replicaId, false);
     }
 
     /** Returns the first of some new events. */
@@ -58,7 +58,7 @@ final class Lane {
         return keepsNumbers ? part.last() : last > before ? last : next(1).counter();
     }
 
-    /** Adds the push of an entry under a new identity, unless it has no parts. It includes the numbers of attempts that were given up. */
+    /** Adds the push of an entry under a new replica ID, unless it has no parts. It includes the numbers of attempts that were given up. */
     Optional<Message.AnyPush> push(List<Message.Part> parts) {
         if (parts.isEmpty()) {
             return Optional.empty();

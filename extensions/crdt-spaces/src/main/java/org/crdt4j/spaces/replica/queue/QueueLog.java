@@ -97,7 +97,7 @@ public final class QueueLog {
      *
      * @param maxBytes the size of the largest value that the server takes
      * @param watched selects the objects for which it has to be known what the entry builds on
-     * @param all the identities that have written to the replica
+     * @param all the replica IDs that have written to the replica
      */
     public Entry entryOf(Message.AnyPush push, int maxBytes, Predicate<String> watched, List<ReplicaId> all) {
         Set<String> objects = new HashSet<>();
@@ -116,7 +116,7 @@ public final class QueueLog {
         return new Entry(events, objects, bytes, isTooLarge, buildsOn);
     }
 
-    /** Returns the identities that the delta in a row builds on; empty if that may be any, because the delta need not name them. */
+    /** Returns the replica IDs that the delta in a row builds on; empty if that may be any, because the delta need not name them. */
     private Optional<Set<ReplicaId>> originsIn(Message.Row row) {
         try {
             CrdtType<?, ?, ?> type = types.find(row.type());

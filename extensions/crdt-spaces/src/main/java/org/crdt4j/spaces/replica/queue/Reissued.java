@@ -12,13 +12,13 @@ import org.crdt4j.causality.ReplicaId;
  * The result of issuing a queue again.
  *
  * @param replacements pushes that take the places of those with the same numbers in the log
- * @param additions pushes of new identities, which follow the log
+ * @param additions pushes of new replica IDs, which follow the log
  * @param emptied the events of the entries that have left their places
  * @param setAside entries that leave the space
- * @param heldBack entries that are held back under a new identity, under which the additions have them
- * @param moved all entries that have got a new identity
+ * @param heldBack entries that are held back under a new replica ID, under which the additions have them
+ * @param moved all entries that have got a new replica ID
  * @param reductions those among them that could not go up as they were made, and of which later entries have removed some content
- * @param ended the identities of earlier steps whose entries are no longer held back under them
+ * @param ended the replica IDs of earlier steps whose entries are no longer held back under them
  * @param undo computes what takes the step back
  * @param <R> the reasons of the {@link Verdicts}
  */

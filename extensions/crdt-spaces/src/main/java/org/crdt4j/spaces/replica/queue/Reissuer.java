@@ -37,7 +37,7 @@ public final class Reissuer<R> {
     private final QueueLog log;
     private final Verdicts<R> verdicts;
     private final Replays replays;
-    private final Supplier<ReplicaId> identities;
+    private final Supplier<ReplicaId> replicaIds;
 
     /* the entries so far, by their last events */
     private final NavigableMap<Dot, QueuedEntry<R>> byEvent = new TreeMap<>();
@@ -66,17 +66,17 @@ public final class Reissuer<R> {
      *
      * @param atServer a replica with the objects of the entries, but without the entries
      * @param live the replica of the device
-     * @param identities supplies unused identities of the device
+     * @param replicaIds supplies unused replica IDs of the device
      */
     public Reissuer(
             QueueLog log,
             ReplicaState atServer,
             ReplicaState live,
             Verdicts<R> verdicts,
-            Supplier<ReplicaId> identities) {
+            Supplier<ReplicaId> replicaIds) {
         this.log = log;
         this.verdicts = verdicts;
-        this.identities = identities;
+        this.replicaIds = replicaIds;
         List<Message.Push> defaults = verdicts.otherDefaults.stream()
                 .map(message -> (Message.Push) log.decode(message))
                 .toList();
@@ -186,7 +186,7 @@ public final class Reissuer<R> {
     }
 
     private Lane movedLane() {
-        moved = moved == null ? Lane.of(Purpose.SEND, identities.get()) : moved;
+        moved = moved == null ? Lane.of(Purpose.SEND, replicaIds.get()) : moved;
         return moved;
     }
 
@@ -272,12 +272,12 @@ public final class Reissuer<R> {
 
     /* A group that has lost content may have lost its cause too. So it waits, and is held back again if it has to be. */
     private boolean holdBack(List<QueuedEntry<R>> group, Map<Lane, List<QueuedEntry<R>>> stillHeld) {
-        Lane lane = Lane.of(Purpose.HOLD_BACK, identities.get());
+        Lane lane = Lane.of(Purpose.HOLD_BACK, replicaIds.get());
         Map<Lane, List<QueuedEntry<R>>> lanes = new LinkedHashMap<>();
         boolean staysHeld = group.stream().noneMatch(entry -> verdicts.released.contains(entry.push.origin()));
         for (QueuedEntry<R> entry : group) {
             if (!entry.canFollow(lane)) { // an older write would get a later time, and win
-                lane = Lane.of(Purpose.HOLD_BACK, identities.get());
+                lane = Lane.of(Purpose.HOLD_BACK, replicaIds.get());
             }
             lanes.computeIfAbsent(lane, any -> new ArrayList<>()).add(entry);
             Attempt attempt = entry.issue(lane);
@@ -313,14 +313,14 @@ public final class Reissuer<R> {
     }
 
     /*
-     * On empty objects the entries show only what they have written themselves. Each piece has an identity of its own, so that its reader can
+     * On empty objects the entries show only what they have written themselves. Each piece has a replica ID of its own, so that its reader can
      * tell what it names of another piece, and does not wait for that.
      */
     private List<Message.AnyPush> forReading(List<QueuedEntry<R>> entries) {
         Set<ObjectReplay> objects = new HashSet<>();
         entries.forEach(entry -> objects.addAll(entry.objects));
         objects.forEach(ObjectReplay::beginPiece);
-        Lane lane = Lane.of(Purpose.SET_ASIDE, identities.get());
+        Lane lane = Lane.of(Purpose.SET_ASIDE, replicaIds.get());
         entries.forEach(entry -> lane.push(entry.issue(lane).keep()));
         return lane.pushes;
     }

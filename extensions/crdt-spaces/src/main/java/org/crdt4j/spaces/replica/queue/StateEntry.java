@@ -43,9 +43,9 @@ public final class StateEntry {
                 new StateEntry(defaults, events, Message.Row.ofDelta(edited.name(), edited.type(), content)));
     }
 
-    /** Returns the edits on the content that a replica has now, as the only push of a new identity; empty if they change nothing there. */
-    public Optional<Message.AnyPush> issue(ReplicaState live, KnownTypes types, ReplicaId identity) {
-        Lane lane = Lane.of(Purpose.SEND, identity);
+    /** Returns the edits on the content that a replica has now, as the only push of a new replica ID; empty if they change nothing there. */
+    public Optional<Message.AnyPush> issue(ReplicaState live, KnownTypes types, ReplicaId replicaId) {
+        Lane lane = Lane.of(Purpose.SEND, replicaId);
         ObjectReplay.Edit edit =
                 new Replays(live, live, types, List.of(defaults)).of(state).take(events, new Message.Part(0, 1, state));
         return lane.push(new QueuedEntry.Attempt(List.of(edit.issue(lane))).keep());

@@ -136,19 +136,19 @@ public final class Verdicts<R> {
         byObject.put(object, new Verdict<>(Outcome.HELD_BACK, reason));
     }
 
-    /** Names an identity to which an earlier step has moved the entries that it held back. They stay where they are if they can. */
-    public void keepHolding(ReplicaId identity, R reason) {
-        earlier.put(identity, new Verdict<>(Outcome.HELD_BACK, reason));
+    /** Names a replica ID to which an earlier step has moved the entries that it held back. They stay where they are if they can. */
+    public void keepHolding(ReplicaId replicaId, R reason) {
+        earlier.put(replicaId, new Verdict<>(Outcome.HELD_BACK, reason));
     }
 
-    /** Lets the entries of such an identity wait again, because a cause has ended. A later step holds back those that have another one. */
-    public void release(ReplicaId identity) {
-        released.add(identity);
+    /** Lets the entries of such a replica ID wait again, because a cause has ended. A later step holds back those that have another one. */
+    public void release(ReplicaId replicaId) {
+        released.add(replicaId);
     }
 
-    /** Drops the entries of such an identity. Entries that need them are set aside. */
-    public void discard(ReplicaId identity, R reason) {
-        earlier.put(identity, new Verdict<>(Outcome.DISCARDED, reason));
+    /** Drops the entries of such a replica ID. Entries that need them are set aside. */
+    public void discard(ReplicaId replicaId, R reason) {
+        earlier.put(replicaId, new Verdict<>(Outcome.DISCARDED, reason));
     }
 
     /**

@@ -10,11 +10,11 @@
  *   <li>The waiting entries come first, in their order. Each keeps its event numbers, so a server can never store it twice. Only its content
  *       is adapted to the state without the entries that are left out. An entry that has no meaning there shares the outcome of the entry
  *       that it needs.
- *   <li>The held-back entries follow, under a new identity, so that the user sees them and uploads can leave them out.
+ *   <li>The held-back entries follow, under a new replica ID, so that the user sees them and uploads can leave them out.
  *   <li>The entries that are set aside are issued on empty objects, so that they can be read alone.
  * </ol>
  *
- * <p>The numbers of an entry that leaves its place go up as an empty event. For example, identity A has made these entries:
+ * <p>The numbers of an entry that leaves its place go up as an empty event. For example, replica ID A has made these entries:
  *
  * <pre>
  * entry                      verdict     is issued as

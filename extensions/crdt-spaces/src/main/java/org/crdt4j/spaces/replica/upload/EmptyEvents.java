@@ -9,7 +9,7 @@ import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.set.AddWinsSet;
 
-/** Events that change nothing. The events of an identity have no gaps, so these take the numbers of changes that a device does not send. */
+/** Events that change nothing. The events of a replica ID have no gaps, so these take the numbers of changes that a device does not send. */
 public final class EmptyEvents {
 
     /** The object that they name. It stays empty, so applications and their rules do not see it. */

@@ -133,7 +133,7 @@ final class OwnPart {
         return named.snapshot();
     }
 
-    /** Returns the outlines of the items that a delta edits in an object, as events of the identity of the contexts. */
+    /** Returns the outlines of the items that a delta edits in an object, as events of the replica ID of the contexts. */
     static ObjectDelta<?, ?, ?> outline(
             ObjectDelta<?, ?, ?> changes, ObjectEntry<?, ?, ?> now, Supplier<ReplicaContext> contexts) {
         if (!(changes.delta instanceof Causal<?>)) {

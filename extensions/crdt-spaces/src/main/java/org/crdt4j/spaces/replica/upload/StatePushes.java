@@ -184,7 +184,7 @@ final class StatePushes {
                 events.add(() -> {
                     updates.updateSmall(entry, live -> delta);
                     long first = next(state.id());
-                    add(new Message.Push(state.id(), first, state.identity().lastEvent(), first - 1, row));
+                    add(new Message.Push(state.id(), first, state.replicaId().lastEvent(), first - 1, row));
                 });
             }
         }

@@ -33,7 +33,7 @@ public final class Surroundings {
 
     private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
-    /* No replica has these identities. Earlier totals are stored as pushes of the first. Each outline is a push of one of the others. */
+    /* No replica has these replica IDs. Earlier totals are stored as pushes of the first. Each outline is a push of one of the others. */
     private static final long NOBODY = 0x6372_6474_346A_0002L;
     static final ReplicaId COUNTS = new ReplicaId(NOBODY, 0);
 

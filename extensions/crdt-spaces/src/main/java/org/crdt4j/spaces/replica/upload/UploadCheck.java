@@ -143,7 +143,7 @@ public final class UploadCheck {
         if (!mayWrite.test(origin)) {
             throw ContentCheck.notPermitted(origin);
         } else if (state.received().isRetired(origin)) {
-            throw new StaleReplicaException("replica " + origin + " was retired, and needs a new identity");
+            throw new StaleReplicaException("replica " + origin + " was retired, and needs a new replica ID");
         } else if (state.settings().rules().isImpossible(push.last())) {
             throw new LimitExceededException("event " + push.last() + " of replica " + origin
                     + " is above the limit of " + SyncRules.MAX_EVENTS);

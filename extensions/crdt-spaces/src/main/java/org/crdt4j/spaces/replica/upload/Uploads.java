@@ -32,7 +32,7 @@ import org.crdt4j.spaces.replica.initial.InitialIds;
 /** Creates the messages with which a client brings a server up to its own state. Guarded by the replica's lock. */
 public final class Uploads {
 
-    /* Servers of release 0.3.0 refuse a part with more identities that are new to them. */
+    /* Servers of release 0.3.0 refuse a part with more replica IDs that are new to them. */
     private static final int ORIGINS_OF_A_PART = 1_024;
 
     private final ReplicaState state;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.identity;
+package org.crdt4j.replica.ids;
 
 import java.util.Comparator;
 import java.util.List;
@@ -11,14 +11,14 @@ import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates between members and identities, at one moment. A member keeps the ID with which its node has started. Its replica may since have
- * adopted the identity of one that has left, may keep further unused ones, and may have taken a later incarnation. Immutable.
+ * Translates between members and replica IDs, at one moment. A member keeps the ID with which its node has started. Its replica may since have
+ * adopted the replica ID of one that has left, may keep further unused ones, and may have taken a later incarnation. Immutable.
  */
-public final class MemberIdentities {
+public final class MemberReplicaIds {
 
-    /** The translation for objects without a node, in which each identity stands for itself. */
-    public static final MemberIdentities NONE =
-            new MemberIdentities(null, Map.of(), Map.of(), Map.of(), List.of(), Set.of());
+    /** The translation for objects without a node, in which each replica ID stands for itself. */
+    public static final MemberReplicaIds NONE =
+            new MemberReplicaIds(null, Map.of(), Map.of(), Map.of(), List.of(), Set.of());
 
     private final @Nullable ReplicaId self;
     private final Map<ReplicaId, Boolean> members;
@@ -30,14 +30,14 @@ public final class MemberIdentities {
     /**
      * Creates a translation.
      *
-     * @param self the identity of this replica
+     * @param self the ID of this replica
      * @param members the members that the node lists, each with whether it runs
-     * @param owners the identities that were handed over, each with the member that uses or keeps it
-     * @param adopted the members that have adopted an identity, each with that identity
-     * @param renewed the identities that have made events and are not a first incarnation
-     * @param retired the identities that an operator has retired
+     * @param owners the replica IDs that were handed over, each with the member that uses or keeps it
+     * @param adopted the members that have adopted a replica ID, each with that replica ID
+     * @param renewed the replica IDs that have made events and are not a first incarnation
+     * @param retired the replica IDs that an operator has retired
      */
-    MemberIdentities(
+    MemberReplicaIds(
             @Nullable ReplicaId self,
             Map<ReplicaId, Boolean> members,
             Map<ReplicaId, ReplicaId> owners,
@@ -52,33 +52,33 @@ public final class MemberIdentities {
         this.retired = retired;
     }
 
-    /** Returns the member that uses or keeps an identity, or did so when it ended. */
-    public ReplicaId holderOf(ReplicaId identity) {
-        if (runs(identity)) {
-            return identity;
+    /** Returns the member that uses or keeps a replica ID, or did so when it ended. */
+    public ReplicaId holderOf(ReplicaId replicaId) {
+        if (runs(replicaId)) {
+            return replicaId;
         }
         ReplicaId known = Stream.concat(owners.keySet().stream(), members.keySet().stream())
-                .filter(each -> isUpTo(each, identity))
+                .filter(each -> isUpTo(each, replicaId))
                 .max(Comparator.naturalOrder())
-                .orElse(identity);
+                .orElse(replicaId);
         return runs(known) ? known : owners.getOrDefault(known, known);
     }
 
-    /** Returns the identity that gets the rights which are meant for a member. */
+    /** Returns the replica ID that gets the rights which are meant for a member. */
     public ReplicaId receiverFor(ReplicaId member) {
-        ReplicaId identity = adopted.getOrDefault(member, member);
+        ReplicaId replicaId = adopted.getOrDefault(member, member);
         ReplicaId latest = renewed.stream()
                 .filter(each ->
-                        isUpTo(identity, each) && runs(member) && holderOf(each).equals(member))
+                        isUpTo(replicaId, each) && runs(member) && holderOf(each).equals(member))
                 .max(Comparator.naturalOrder())
-                .orElse(identity);
+                .orElse(replicaId);
         /* A member that returns after its retirement takes the next incarnation, and may have made no event since. */
         return runs(member) && retired.contains(latest) ? latest.nextIncarnation() : latest;
     }
 
     /**
-     * Returns the identities to retire or reclaim for a member or an identity that is gone. There are none for a member whose identity a running
-     * successor uses. If the identity of this replica is among them, it is returned alone, so that the caller refuses it before any change.
+     * Returns the replica IDs to retire or reclaim for a member or a replica ID that is gone. There are none for a member whose replica ID a running
+     * successor uses. If the ID of this replica is among them, it is returned alone, so that the caller refuses it before any change.
      */
     public Set<ReplicaId> endedWith(ReplicaId gone) {
         ReplicaId holder = holderOf(gone);
@@ -103,7 +103,7 @@ public final class MemberIdentities {
         return members.getOrDefault(member, false);
     }
 
-    private static boolean isUpTo(ReplicaId identity, ReplicaId last) {
-        return identity.id() == last.id() && identity.incarnation() <= last.incarnation();
+    private static boolean isUpTo(ReplicaId replicaId, ReplicaId last) {
+        return replicaId.id() == last.id() && replicaId.incarnation() <= last.incarnation();
     }
 }

@@ -7,7 +7,7 @@ import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 
 /** Keeps the protocol from mixing two histories that have different events under the same numbers. Guarded by the replica's lock. */
-public interface IdentityGuard {
+public interface ReplicaIdGuard {
 
     /**
      * Passes a message on to the protocol without its stamp, unless it has to be refused or to wait.

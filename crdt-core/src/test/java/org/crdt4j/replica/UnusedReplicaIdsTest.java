@@ -12,7 +12,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.junit.jupiter.api.Test;
 
 /** Identities that were handed over and find no successor leave the versions. */
-final class UnusedIdentitiesTest {
+final class UnusedReplicaIdsTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private Instant now = Instant.ofEpochSecond(1_700_000_000);
@@ -61,7 +61,7 @@ final class UnusedIdentitiesTest {
     void nightlyJob_keepsOneIdentityAndItsRights() {
         Replica first = start();
         first.boundedCounter("seats").increment(5);
-        ReplicaId identity = leave(first);
+        ReplicaId replicaId = leave(first);
         for (int night = 0; night < 5; night++) {
             pass(24 * 60);
             keeper.compact();
@@ -70,7 +70,7 @@ final class UnusedIdentitiesTest {
             keeper.parts().succession().passOn(job.id());
             Talk.exchange(keeper, job);
             job.boundedCounter("seats").decrement();
-            assertEquals(identity, leave(job));
+            assertEquals(replicaId, leave(job));
             Invariants.check(keeper);
         }
         assertEquals(0, keeper.boundedCounter("seats").value());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.identity;
+package org.crdt4j.replica.ids;
 
 import java.util.function.IntSupplier;
 import org.crdt4j.causality.VersionVector;
@@ -8,8 +8,8 @@ import org.crdt4j.platform.Logger.Level;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 
-/** Logs once that the identities of ended processes pile up, and names the causes. Guarded by the replica's lock. */
-public final class IdentityWarning implements Upkeep {
+/** Logs once that the replica IDs of ended processes pile up, and names the causes. Guarded by the replica's lock. */
+public final class ReplicaIdWarning implements Upkeep {
 
     private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
@@ -26,31 +26,31 @@ public final class IdentityWarning implements Upkeep {
      *
      * @param running how many members of its cluster may be running; 0 without a node
      */
-    public IdentityWarning(String replica, ReplicaState state, IntSupplier running) {
+    public ReplicaIdWarning(String replica, ReplicaState state, IntSupplier running) {
         this.replica = replica;
         this.state = state;
         this.running = running;
     }
 
-    /* Retired identities count too, since they stay in the objects that they changed. */
+    /* Retired replica IDs count too, since they stay in the objects that they changed. */
     @Override
     public void beforeDigest() {
         if (hasWarned) {
             return;
         }
-        int identities = state.version().size();
-        if (identities < MANY || identities - running.getAsInt() < MANY) {
+        int replicaIds = state.version().size();
+        if (replicaIds < MANY || replicaIds - running.getAsInt() < MANY) {
             return;
         }
         hasWarned = true;
         LOGGER.log(
                 Level.WARNING,
-                "{0}: {1} identities have changed this data, and each stays in every counter that it has changed, also when it is"
-                        + " retired. Unless you have that many replicas, your processes leave identities behind. That has three causes: a"
+                "{0}: {1} replica IDs have changed this data, and each stays in every counter that it has changed, also when it is"
+                        + " retired. Unless you have that many replicas, your processes leave replica IDs behind. That has three causes: a"
                         + " process without a storage is killed instead of ending with leave(); it writes before awaitData has"
                         + " returned true; or its storage is not used again, as on a volume that is empty at each start",
                 replica,
-                identities);
+                replicaIds);
     }
 
     @Override

@@ -17,19 +17,19 @@ import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.unreadable.KnownTypes;
 
 /**
- * Encodes data again with other identities. It works for every type, since a format writes identities only through {@link WireOutput}. The
- * change has to keep the order of the identities, on which formats and the order of concurrent writes depend.
+ * Encodes data again with other replica IDs. It works for every type, since a format writes replica IDs only through {@link WireOutput}. The
+ * change has to keep the order of the replica IDs, on which formats and the order of concurrent writes depend.
  */
-public record IdentityChange(Codec codec, UnaryOperator<ReplicaId> change) {
+public record ReplicaIdChange(Codec codec, UnaryOperator<ReplicaId> change) {
 
-    /** Returns what becomes of an identity if one is replaced. Operation-based sequences add a flag to the incarnation, which is kept. */
-    public static ReplicaId moved(ReplicaId identity, ReplicaId from, ReplicaId to) {
-        return identity.id() == from.id()
-                ? new ReplicaId(to.id(), identity.incarnation() ^ from.incarnation() ^ to.incarnation())
-                : identity;
+    /** Returns what becomes of a replica ID if one is replaced. Operation-based sequences add a flag to the incarnation, which is kept. */
+    public static ReplicaId moved(ReplicaId replicaId, ReplicaId from, ReplicaId to) {
+        return replicaId.id() == from.id()
+                ? new ReplicaId(to.id(), replicaId.incarnation() ^ from.incarnation() ^ to.incarnation())
+                : replicaId;
     }
 
-    /** Returns a message of a log with the other identities. */
+    /** Returns a message of a log with the other replica IDs. */
     public byte[] apply(byte[] message, KnownTypes types) {
         return encode(MessageFormat.INSTANCE, withRows(codec.decode(MessageFormat.INSTANCE, message), types));
     }

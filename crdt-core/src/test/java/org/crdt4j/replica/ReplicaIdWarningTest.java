@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A replica warns once when a few hundred identities have changed its data and have ended. */
-final class IdentityWarningTest {
+final class ReplicaIdWarningTest {
     private static final Logger LOGGER = Logger.getLogger("org.crdt4j.replica");
 
     private final Filter before = LOGGER.getFilter();
@@ -26,7 +26,7 @@ final class IdentityWarningTest {
 
     @BeforeEach
     void capture() {
-        LOGGER.setFilter(line -> !(line.getMessage().contains("leave identities behind")
+        LOGGER.setFilter(line -> !(line.getMessage().contains("leave replica IDs behind")
                 && warnings.add(new SimpleFormatter().formatMessage(line))));
     }
 
@@ -36,15 +36,15 @@ final class IdentityWarningTest {
     }
 
     private static List<ReplicaId> receiveFromNewProcesses(Replica keeper, int count) {
-        List<ReplicaId> identities = new ArrayList<>();
+        List<ReplicaId> replicaIds = new ArrayList<>();
         for (int index = 0; index < count; index++) {
             Replica pod = Replica.builder("pod").open();
             pod.onPush(keeper::receive);
             pod.counter("sold").increment();
-            identities.add(pod.id());
+            replicaIds.add(pod.id());
         }
         keeper.digest();
-        return identities;
+        return replicaIds;
     }
 
     @Test
@@ -58,7 +58,7 @@ final class IdentityWarningTest {
         assertEquals(1, warnings.size());
         assertTrue(
                 warnings.get(0)
-                        .matches("keeper: 300 identities .*killed.*before awaitData.*storage is not used again.*"),
+                        .matches("keeper: 300 replica IDs .*killed.*before awaitData.*storage is not used again.*"),
                 warnings::toString);
         assertEquals(309, keeper.counter("sold").value());
     }

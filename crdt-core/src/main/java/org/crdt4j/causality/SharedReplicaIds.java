@@ -4,26 +4,26 @@ package org.crdt4j.causality;
 import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
-/** Recently decoded identities, so that all clocks and objects share one instance for each replica. Thread-safe. */
+/** Recently decoded replica IDs, so that all clocks and objects share one instance for each replica. Thread-safe. */
 @InternalApi
-public final class SharedIdentities {
+public final class SharedReplicaIds {
 
-    /* a full table takes 7 MB; only data with half as many identities leads to one */
+    /* a full table takes 7 MB; only data with half as many replica IDs leads to one */
     private static final int MAX_PLACES = 1 << 18;
 
     private static final int PROBES = 8;
 
-    /* Any thread may replace any element, or the array: an identity is immutable, and a lost one only costs memory. */
+    /* Any thread may replace any element, or the array: a replica ID is immutable, and a lost one only costs memory. */
     private static volatile @Nullable ReplicaId[] recent = new ReplicaId[256];
 
-    private SharedIdentities() {}
+    private SharedReplicaIds() {}
 
     /**
-     * Returns an identity, usually the same instance as before.
+     * Returns a replica ID, usually the same instance as before.
      *
      * @param id the random part
      * @param incarnation the number of the incarnation
-     * @param among how many identities the data that is being decoded has so far
+     * @param among how many replica IDs the data that is being decoded has so far
      */
     public static ReplicaId of(long id, int incarnation, int among) {
         @Nullable ReplicaId[] table = recent;
@@ -40,7 +40,7 @@ public final class SharedIdentities {
         return replica;
     }
 
-    /* the place that has the identity, or a free one, or the one to overwrite */
+    /* the place that has the replica ID, or a free one, or the one to overwrite */
     private static int placeOf(@Nullable ReplicaId[] table, long id, int incarnation) {
         int first = (int) id + incarnation;
         for (int probe = 0; probe < PROBES; probe++) {

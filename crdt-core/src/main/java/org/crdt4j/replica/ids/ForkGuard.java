@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.identity;
+package org.crdt4j.replica.ids;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.crdt4j.replica.message.VersionMark;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.Openings;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.sync.IdentityGuard;
+import org.crdt4j.replica.sync.ReplicaIdGuard;
 import org.crdt4j.replica.sync.Reactions;
 import org.crdt4j.replica.sync.Replies;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Finds forks, before a message changes anything: a replica whose storage was restored has made other events under numbers that peers know. A fork
  * of this replica within its {@link UnconfirmedEvents} is repaired, and any other is refused. Guarded by the replica's lock.
  */
-public final class ForkGuard implements IdentityGuard {
+public final class ForkGuard implements ReplicaIdGuard {
 
     /* The proof is a conflict between the stamp of a message and the Openings here. Digests and pulls have no stamp. So if their version covers
      * unconfirmed events, this replica first requests an answer, which has one.
@@ -50,7 +50,7 @@ public final class ForkGuard implements IdentityGuard {
     private final ReplicaState state;
     private final Openings openings;
     private final UnconfirmedEvents events;
-    private final RetirementCoordinator identities;
+    private final RetirementCoordinator coordinator;
     private final Replies replies;
 
     /* the peers whose last stamp was refused; their messages without room for one are refused too */
@@ -66,11 +66,11 @@ public final class ForkGuard implements IdentityGuard {
     private int bareAnswers;
     private int unansweredPulls;
 
-    public ForkGuard(ReplicaState state, UnconfirmedEvents events, RetirementCoordinator identities, Replies replies) {
+    public ForkGuard(ReplicaState state, UnconfirmedEvents events, RetirementCoordinator coordinator, Replies replies) {
         this.state = state;
         this.openings = state.openings();
         this.events = events;
-        this.identities = identities;
+        this.coordinator = coordinator;
         this.replies = replies;
     }
 
@@ -92,8 +92,8 @@ public final class ForkGuard implements IdentityGuard {
         if (waiting != null) {
             return waiting;
         }
-        if (lastIn(theirs) > state.identity().lastEvent()) {
-            identities.leaveIdentity(refusal(state.id(), state.identity().lastEvent() + 1));
+        if (lastIn(theirs) > state.replicaId().lastEvent()) {
+            coordinator.leaveReplicaId(refusal(state.id(), state.replicaId().lastEvent() + 1));
         }
         Reaction reaction = stamp == null ? pass(message, store, protocol) : pass(message, stamp, store, protocol);
         openings.addAll(theirs);
@@ -121,7 +121,7 @@ public final class ForkGuard implements IdentityGuard {
             return protocol.apply(message, store);
         } catch (
                 DuplicateReplicaException duplicate) { // the peer knows more events than were made; nothing was changed
-            identities.leaveIdentity(duplicate);
+            coordinator.leaveReplicaId(duplicate);
             return protocol.apply(message, store);
         }
     }
@@ -174,7 +174,7 @@ public final class ForkGuard implements IdentityGuard {
         if (!isStart && events.existBefore(fork.first())) {
             throw events.undecided();
         }
-        identities.moveEvents(fork.first(), theirs.stream().filter(this::isOwn).toList());
+        coordinator.moveEvents(fork.first(), theirs.stream().filter(this::isOwn).toList());
         return openings.conflictWith(theirs);
     }
 
@@ -240,10 +240,10 @@ public final class ForkGuard implements IdentityGuard {
     /* The stamp has no conflict. But it may say nothing about the events of the present opening. */
     private void decide(long known, long stamped) {
         long first = events.firstOfThisOpening();
-        long last = state.identity().lastEvent();
+        long last = state.replicaId().lastEvent();
         boolean isDisputed = stamped < first && first <= Math.min(known, last);
         if (isDisputed && (known > last || !events.isSent(first))) {
-            identities.moveEvents(first, List.of());
+            coordinator.moveEvents(first, List.of());
         } else {
             events.confirm(Math.min(known, last));
         }

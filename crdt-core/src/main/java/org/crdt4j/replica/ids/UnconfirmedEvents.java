@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.identity;
+package org.crdt4j.replica.ids;
 
 import java.util.Collections;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The events that a replica has made since its storage was opened, and that no peer is known to have. If the storage is a restored backup, peers
- * know other events under these numbers. The events are then moved to a new identity, so that both histories are kept. Guarded by the replica's
+ * know other events under these numbers. The events are then moved to a new replica ID, so that both histories are kept. Guarded by the replica's
  * lock.
  *
  * <p>They include those of earlier openings, as long as the storage has their records.
@@ -104,7 +104,7 @@ public final class UnconfirmedEvents {
         if (message instanceof Message.AnyPush push && push.origin().equals(state.id())) {
             if (Stamps.tagOf(push) == Stamps.UNKNOWN) {
                 end(); // an older version has run since, and has noted nothing
-            } else if (Stamps.isFirst(push) && state.identity().openings() > 0) {
+            } else if (Stamps.isFirst(push) && state.replicaId().openings() > 0) {
                 open(push.first());
             }
             isReplaying = true;
@@ -123,7 +123,7 @@ public final class UnconfirmedEvents {
      */
     void begin(BooleanSupplier hasSinks) {
         isPushing = hasSinks;
-        firstOfThisOpening = state.identity().lastEvent() + 1;
+        firstOfThisOpening = state.replicaId().lastEvent() + 1;
         sentUpTo = Math.min(sentUpTo, firstOfThisOpening - 1);
         open(firstOfThisOpening);
     }
@@ -141,7 +141,7 @@ public final class UnconfirmedEvents {
 
     private void beforeChange(ObjectEntry<?, ?, ?> entry) {
         long applied = state.received().contiguous(state.id());
-        boolean isLocal = state.identity().isUpdating() || state.identity().lastEvent() > applied;
+        boolean isLocal = state.replicaId().isUpdating() || state.replicaId().lastEvent() > applied;
         Map<ObjectEntry<?, ?, ?>, Before> ofOpening = changed.lastEntry().getValue();
 
         if (isLocal && applied < firstOfThisOpening && ofOpening.isEmpty() && isSent(firstOfThisOpening)) {
@@ -189,7 +189,7 @@ public final class UnconfirmedEvents {
         }
     }
 
-    /** Ends it, because the identity changes or the events can no longer be moved. */
+    /** Ends it, because the replica ID changes or the events can no longer be moved. */
     void end() {
         drop(Long.MAX_VALUE);
     }
@@ -209,7 +209,7 @@ public final class UnconfirmedEvents {
      * @param isPull whether the peer requests what it lacks
      */
     void noteUnaware(long known, boolean isPull) {
-        long last = state.identity().lastEvent();
+        long last = state.replicaId().lastEvent();
         if ((isPull && existBefore(last + 1)) || (isPushing.getAsBoolean() && known == changed.firstKey() - 1)) {
             confirm(last + 1);
         }
@@ -242,12 +242,12 @@ public final class UnconfirmedEvents {
     public boolean existBefore(long event) {
         return isOpen()
                 && changed.firstKey() < event
-                && changed.firstKey() <= state.identity().lastEvent();
+                && changed.firstKey() <= state.replicaId().lastEvent();
     }
 
     /** Whether an event is unconfirmed and the first of its opening. */
     boolean beginAt(long event) {
-        return event <= state.identity().lastEvent() && changed.containsKey(event);
+        return event <= state.replicaId().lastEvent() && changed.containsKey(event);
     }
 
     /** Whether the first event of an opening may have been sent. */
@@ -270,7 +270,7 @@ public final class UnconfirmedEvents {
     /* whether there are events up to a number that no version of a peer should cover, because the first of them was never sent */
     private boolean isUnsentUpTo(long event) {
         Long first = isOpen() ? changed.higherKey(sentUpTo) : null;
-        return first != null && first <= Math.min(event, state.identity().lastEvent());
+        return first != null && first <= Math.min(event, state.replicaId().lastEvent());
     }
 
     /** Whether there are events that no version of a peer should cover. */
@@ -300,13 +300,13 @@ public final class UnconfirmedEvents {
     /** Returns a version without the events of this replica from a number on. */
     VersionVector before(VersionVector version, long first) {
         return CausalContext.of(version)
-                .minus(events(state.id(), first, state.identity().lastEvent()))
+                .minus(events(state.id(), first, state.replicaId().lastEvent()))
                 .vector();
     }
 
     /**
-     * Moves the events from the first one of an opening on to another identity, under which the replica continues. Every object keeps its value.
-     * The old identity ends before that event, so that the peers' events under the same numbers count as new.
+     * Moves the events from the first one of an opening on to another replica ID, under which the replica continues. Every object keeps its value.
+     * The old replica ID ends before that event, so that the peers' events under the same numbers count as new.
      *
      * @throws DuplicateReplicaException if an object does not allow that; nothing is changed
      */
@@ -323,7 +323,7 @@ public final class UnconfirmedEvents {
                 renamed.put(entry, renamed(entry, earliest(entry, first), renaming));
             }
         }
-        long last = state.identity().lastEvent();
+        long last = state.replicaId().lastEvent();
         end();
         state.received().forget(events(old, first, last));
         state.received().fill(next, last);
@@ -339,7 +339,7 @@ public final class UnconfirmedEvents {
             }
         }
         state.openings().forget(old, first);
-        state.identity().noteMove();
+        state.replicaId().noteMove();
         state.become(next, last);
     }
 
@@ -354,7 +354,7 @@ public final class UnconfirmedEvents {
 
     private DuplicateReplicaException stuck(long first, String object) {
         obstacle = "the storage of replica " + state.id() + " is an earlier state: peers know other events from "
-                + first + " on. Its changes of " + object + " since it was restored cannot be moved to a new identity."
+                + first + " on. Its changes of " + object + " since it was restored cannot be moved to a new replica ID."
                 + " Read what it has written, start it with an empty storage, and write that again";
         state.counters().add(Metric.DIVERGENCES);
         LOGGER.log(Level.ERROR, "{0}", obstacle);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.identity;
+package org.crdt4j.replica.ids;
 
 import java.time.Clock;
 import java.util.List;
@@ -22,27 +22,27 @@ import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 import org.jspecify.annotations.Nullable;
 
-/** Retires other replicas, and gives this one a new identity when it was retired or duplicated. Guarded by the replica's lock. */
+/** Retires other replicas, and gives this one a new replica ID when it was retired or duplicated. Guarded by the replica's lock. */
 public final class RetirementCoordinator implements Upkeep {
 
-    /* The events of an old identity keep their numbers everywhere, so nothing counts twice, and a peer that lacks some gets them with a
-     * normal answer. Only a replica that still uses a retired identity is refused.
+    /* The events of an old replica ID keep their numbers everywhere, so nothing counts twice, and a peer that lacks some gets them with a
+     * normal answer. Only a replica that still uses a retired replica ID is refused.
      *
      * What a node does by itself is provisional, since the replica may only be cut off: its entry leaves the versions, and nothing else
      * changes. Its next event brings the entry back. */
 
-    /* Two replicas with one identity may both detect that, and must not both take the same next one. */
+    /* Two replicas with one replica ID may both detect that, and must not both take the same next one. */
     private static final int FAR = 1 << 20;
 
-    /* Each new identity costs a snapshot, and a malicious peer can fake a duplicate in every message. */
+    /* Each new replica ID costs a snapshot, and a malicious peer can fake a duplicate in every message. */
     private static final long PAUSE_MILLIS = 60_000;
 
     /* A storage is new only once, so its first opening needs no random tag. The others have 34 random bits, which take five bytes in a push. */
     private static final long TAG_OF_NEW_STORAGE = 1;
     private static final long MIN_TAG = 1L << 34;
 
-    /* about how often a message names an identity: in its version, a clock, a floor and the content */
-    private static final int ITEMS_PER_IDENTITY = 4;
+    /* about how often a message names a replica ID: in its version, a clock, a floor and the content */
+    private static final int ITEMS_PER_REPLICA_ID = 4;
 
     private static final Logger LOGGER = Logger.named("org.crdt4j.replica");
 
@@ -52,7 +52,7 @@ public final class RetirementCoordinator implements Upkeep {
     private final Updates updates;
     private final Journal journal;
     private final Clock time;
-    private final Supplier<ReplicaId> identities;
+    private final Supplier<ReplicaId> replicaIds;
     private final Handover handover;
     private long pausedUntil = Long.MIN_VALUE;
     private long lastEventAtFirst;
@@ -60,8 +60,8 @@ public final class RetirementCoordinator implements Upkeep {
     private boolean hasWarned;
     private boolean hasRefused;
 
-    /* The previous identity of this storage after an unclean end, until it is retired. That waits for the first message of a peer:
-     * another replica may have this identity, which must be detected before the first event. */
+    /* The previous replica ID of this storage after an unclean end, until it is retired. That waits for the first message of a peer:
+     * another replica may have this replica ID, which must be detected before the first event. */
     private @Nullable ReplicaId predecessor;
 
     public RetirementCoordinator(
@@ -72,26 +72,26 @@ public final class RetirementCoordinator implements Upkeep {
             Updates updates,
             Journal journal,
             Clock time,
-            Supplier<ReplicaId> identities) {
+            Supplier<ReplicaId> replicaIds) {
         this.state = state;
         this.unconfirmed = unconfirmed;
         this.lock = lock;
         this.updates = updates;
         this.journal = journal;
         this.time = time;
-        this.identities = identities;
-        this.handover = new Handover(state, lock, waiters, updates, this::goOnAs, identities, journal.keepsNothing());
+        this.replicaIds = replicaIds;
+        this.handover = new Handover(state, lock, waiters, updates, this::goOnAs, replicaIds, journal.keepsNothing());
     }
 
     public Handover handover() {
         return handover;
     }
 
-    /** Must be called after recovery, with the identity that the storage had, and whether that one is gone if it is not this one. */
+    /** Must be called after recovery, with the replica ID that the storage had, and whether that one is gone if it is not this one. */
     public void opened(@Nullable ReplicaId before, boolean isGone) {
         state.visibility().publish(); // the content of the snapshot is complete
-        lastEventAtFirst = state.identity().lastEvent();
-        boolean isNew = state.id().equals(before) && state.identity().openings() == 0;
+        lastEventAtFirst = state.replicaId().lastEvent();
+        boolean isNew = state.id().equals(before) && state.replicaId().openings() == 0;
         if (!isNew) {
             drawTag(lastEventAtFirst + 1);
         } else if (!journal.keepsNothing()) {
@@ -108,24 +108,24 @@ public final class RetirementCoordinator implements Upkeep {
     /* The first event is mixed in, since a simulation may give each opening the same generator. */
     private void drawTag(long first) {
         if (!journal.keepsNothing()) {
-            long mixed = identities.get().id() + first * 0x9E37_79B9_7F4A_7C15L;
+            long mixed = replicaIds.get().id() + first * 0x9E37_79B9_7F4A_7C15L;
             state.openings().begin(MIN_TAG | (mixed & (MIN_TAG - 1)), first);
         }
     }
 
     /**
-     * Takes a new identity because peers know more events of this one than it has made. Unconfirmed events move to the new identity.
+     * Takes a new replica ID because peers know more events of this one than it has made. Unconfirmed events move to the new replica ID.
      *
      * @throws DuplicateReplicaException the argument, if the replica has made other events since it was opened: it cannot tell which of them
      * peers have
      */
-    void leaveIdentity(DuplicateReplicaException duplicate) {
+    void leaveReplicaId(DuplicateReplicaException duplicate) {
         long first = unconfirmed.firstOfThisOpening();
         if (unconfirmed.existBefore(first)) {
             throw unconfirmed.undecided();
         } else if (unconfirmed.beginAt(first)) {
             moveEvents(first, List.of());
-        } else if (state.identity().lastEvent() == lastEventAtFirst && time.millis() >= pausedUntil) {
+        } else if (state.replicaId().lastEvent() == lastEventAtFirst && time.millis() >= pausedUntil) {
             pausedUntil = time.millis() + PAUSE_MILLIS;
             become(farIncarnation());
         } else {
@@ -138,7 +138,7 @@ public final class RetirementCoordinator implements Upkeep {
     }
 
     /**
-     * Moves the unconfirmed events from a number on to a new identity.
+     * Moves the unconfirmed events from a number on to a new replica ID.
      *
      * @param others what is known of the other history. It is recorded at once, so that the moved events cannot come back under their old numbers
      */
@@ -160,7 +160,7 @@ public final class RetirementCoordinator implements Upkeep {
 
     private ReplicaId farIncarnation() {
         ReplicaId next = nextIncarnation();
-        int further = (int) (identities.get().id() & (FAR - 1));
+        int further = (int) (replicaIds.get().id() & (FAR - 1));
         return new ReplicaId(next.id(), Math.addExact(next.incarnation(), further));
     }
 
@@ -186,7 +186,7 @@ public final class RetirementCoordinator implements Upkeep {
     }
 
     /**
-     * Provisionally retires the identities of a member without storage that has been absent for long. Thread-safe.
+     * Provisionally retires the replica IDs of a member without storage that has been absent for long. Thread-safe.
      *
      * @param ended gets each of them under the lock, also those without events
      */
@@ -202,20 +202,20 @@ public final class RetirementCoordinator implements Upkeep {
     }
 
     /**
-     * Provisionally retires the identities that this replica keeps and that have been unused for a time. Thread-safe.
+     * Provisionally retires the replica IDs that this replica keeps and that have been unused for a time. Thread-safe.
      *
      * @param dropped gets those under the lock that no replica will use again
      */
     public void retireUnused(long millis, Consumer<ReplicaId> dropped) {
         lock.maintaining(() -> {
-            new UnusedIdentities(state, updates, handover)
-                    .review(time.millis(), millis, identity -> write(identity, true))
+            new UnusedReplicaIds(state, updates, handover)
+                    .review(time.millis(), millis, replicaId -> write(replicaId, true))
                     .forEach(dropped);
             return true;
         });
     }
 
-    /** Provisionally retires the identity of the storage that this one is a copy of. */
+    /** Provisionally retires the replica ID of the storage that this one is a copy of. */
     public void retireOriginal(ReplicaId original) {
         if (isInVersion(original)) {
             write(original, true);
@@ -231,7 +231,7 @@ public final class RetirementCoordinator implements Upkeep {
                 origin,
                 state.received().contiguous(origin),
                 state.id(),
-                state.identity().lastEvent() + 1,
+                state.replicaId().lastEvent() + 1,
                 isProvisional);
         updates.updateForAnswers(Retirements.in(state.objects()), table -> table.add(retirement));
         settle();
@@ -244,7 +244,7 @@ public final class RetirementCoordinator implements Upkeep {
         }
     }
 
-    /** Retires replicas again if more of their events have appeared since, and retires the previous identity of the storage. */
+    /** Retires replicas again if more of their events have appeared since, and retires the previous replica ID of the storage. */
     @Override
     public void beforeDigest() {
         VersionVector version = state.received().shortVersion();
@@ -262,18 +262,18 @@ public final class RetirementCoordinator implements Upkeep {
         }
     }
 
-    /* retired identities count too, since they stay in the objects that they changed */
-    private void warnIfMany(int identitiesSoFar) {
+    /* retired replica IDs count too, since they stay in the objects that they changed */
+    private void warnIfMany(int replicaIdsSoFar) {
         int most = state.codec().limits().maxReplicas();
         if (!hasWarned
-                && identitiesSoFar > Math.min(most, state.codec().limits().maxItems() / ITEMS_PER_IDENTITY) / 2) {
+                && replicaIdsSoFar > Math.min(most, state.codec().limits().maxItems() / ITEMS_PER_REPLICA_ID) / 2) {
             hasWarned = true;
             LOGGER.log(
                     Level.WARNING,
-                    "about {0} identities have changed this data, and synchronisation fails at maxReplicas = {1},"
-                            + " or when their entries in one message exceed maxItems. Raise these limits at every replica. To add fewer identities, give processes a storage that they use again,"
+                    "about {0} replica IDs have changed this data, and synchronisation fails at maxReplicas = {1},"
+                            + " or when their entries in one message exceed maxItems. Raise these limits at every replica. To add fewer replica IDs, give processes a storage that they use again,"
                             + " or stop them with leave()",
-                    identitiesSoFar,
+                    replicaIdsSoFar,
                     most);
         }
     }
@@ -287,7 +287,7 @@ public final class RetirementCoordinator implements Upkeep {
         }
     }
 
-    /* Waits until the version covers the retirement, and so any later incarnations. The last event under the old identity states its
+    /* Waits until the version covers the retirement, and so any later incarnations. The last event under the old replica ID states its
      * final event number, which no other replica knows for certain. */
     private void renewIfRetired() {
         ReplicaId before = state.id();
@@ -313,10 +313,10 @@ public final class RetirementCoordinator implements Upkeep {
         lastEventAtFirst = lastEvent;
     }
 
-    /* the identity is stored before any event uses it */
+    /* the replica ID is stored before any event uses it */
     private void become(ReplicaId next) {
         ReplicaId before = state.id();
-        long lastEvent = state.identity().lastEvent();
+        long lastEvent = state.replicaId().lastEvent();
         unconfirmed.end();
         state.become(next, 0);
         try {
@@ -330,7 +330,7 @@ public final class RetirementCoordinator implements Upkeep {
         state.counters().add(Metric.IDENTITIES);
         LOGGER.log(
                 Level.WARNING,
-                "replica {0} goes on as {1}, with all its data: it was retired, or another replica has its identity",
+                "replica {0} goes on as {1}, with all its data: it was retired, or another replica has its ID",
                 before,
                 next);
     }

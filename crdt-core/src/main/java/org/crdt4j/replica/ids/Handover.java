@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.identity;
+package org.crdt4j.replica.ids;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,27 +32,27 @@ import org.crdt4j.replica.write.Updates;
 import org.crdt4j.set.AddWinsSet;
 import org.jspecify.annotations.Nullable;
 
-/** Passes identities from replicas that end to replicas that start. The methods of {@code Succession} are specified there. Thread-safe. */
+/** Passes replica IDs from replicas that end to replicas that start. The methods of {@code Succession} are specified there. Thread-safe. */
 public final class Handover implements Upkeep {
 
-    /* Each identity that was ever handed over is an element "ID=LIVES OWNER" of an internal set: the number of replicas that have used it,
-     * and its owner. Only the owner changes the element, and gives it to one other replica. So at most one replica may use an identity at
+    /* Each replica ID that was ever handed over is an element "ID=LIVES OWNER" of an internal set: the number of replicas that have used it,
+     * and its owner. Only the owner changes the element, and gives it to one other replica. So at most one replica may use a replica ID at
      * any time, without a vote and even if messages are lost:
      *
-     * - A replica hands its identity over with its last event under it, and has another one before that event is published.
-     * - The successor uses it only when its version covers that event, and so all events of the identity. It then continues with the next
+     * - A replica hands its replica ID over with its last event under it, and has another one before that event is published.
+     * - The successor uses it only when its version covers that event, and so all events of the replica ID. It then continues with the next
      *   number, and with the counts of its predecessor.
-     * - An owner that ends passes on its identities. One that was given to it concurrently belongs to the new owner of its identity, which
-     *   records itself as the owner before it gives that identity away.
-     * - A newcomer may leave while it is given the identity of its own heir. The owners then form a cycle, which belongs to the giver.
-     * - The owner of an unused identity may take its rights in bounded counters. The next owner waits for those events too. Releases up to
-     *   0.5.0 would not wait, so the element of such an identity has a suffix that makes them ignore it.
-     * - If an owner disappears without a handover, the member that retires it removes its elements. That gives nobody an identity, so it
-     *   is safe if the owner was only cut off; the owner then adds the element of the identity that it uses again.
+     * - An owner that ends passes on its replica IDs. One that was given to it concurrently belongs to the new owner of its replica ID, which
+     *   records itself as the owner before it gives that replica ID away.
+     * - A newcomer may leave while it is given the replica ID of its own heir. The owners then form a cycle, which belongs to the giver.
+     * - The owner of an unused replica ID may take its rights in bounded counters. The next owner waits for those events too. Releases up to
+     *   0.5.0 would not wait, so the element of such a replica ID has a suffix that makes them ignore it.
+     * - If an owner disappears without a handover, the member that retires it removes its elements. That gives nobody a replica ID, so it
+     *   is safe if the owner was only cut off; the owner then adds the element of the replica ID that it uses again.
      *
-     * An owner is named by its current identity, or by the one that it had before its first event, which no other replica ever uses. */
+     * An owner is named by its current replica ID, or by the one that it had before its first event, which no other replica ever uses. */
 
-    /** The name of the internal object that holds the identities. */
+    /** The name of the internal object that holds the replica IDs. */
     public static final String OBJECT = "\u0000identities";
 
     private static final String LENT = " after its loans";
@@ -65,31 +65,31 @@ public final class Handover implements Upkeep {
     private final Waiters waiters;
     private final Updates updates;
     private final ObjLongConsumer<ReplicaId> goOnAs;
-    private final Supplier<ReplicaId> identities;
+    private final Supplier<ReplicaId> replicaIds;
     private final boolean takesPart;
     private final InternalSet<Turn> handedOver;
     private @Nullable HandoverNotes notes;
     private @Nullable FormerRights formerRights;
 
-    /* released when this replica adopts an identity; null until a thread waits for that */
+    /* released when this replica adopts a replica ID; null until a thread waits for that */
     private @Nullable CountDownLatch adoption;
 
-    /* identities that this replica has never used, and no other will */
+    /* replica IDs that this replica has never used, and no other will */
     private List<ReplicaId> unused = Collections.emptyList();
 
-    /* the last of those, null if this replica still has its initial identity */
+    /* the last of those, null if this replica still has its initial replica ID */
     private @Nullable ReplicaId name;
 
-    /* the replicas that are waiting for an identity, each with whether it is known to wait for loans */
+    /* the replicas that are waiting for a replica ID, each with whether it is known to wait for loans */
     private Set<ReplicaId> newcomers = Collections.emptySet();
 
-    /* the number of replicas that have used the current identity before */
+    /* the number of replicas that have used the current replica ID before */
     private long livesBefore;
 
-    /* the last identity that a peer has passed on to this replica */
+    /* the last replica ID that a peer has passed on to this replica */
     private @Nullable ReplicaId inherited;
 
-    /* the identity that this replica took when it handed its own over */
+    /* the replica ID that this replica took when it handed its own over */
     private @Nullable ReplicaId afterEnd;
 
     /* the last event that its earlier users have made */
@@ -101,37 +101,37 @@ public final class Handover implements Upkeep {
             Waiters waiters,
             Updates updates,
             ObjLongConsumer<ReplicaId> goOnAs,
-            Supplier<ReplicaId> identities,
+            Supplier<ReplicaId> replicaIds,
             boolean takesPart) {
         this.state = state;
         this.lock = lock;
         this.waiters = waiters;
         this.updates = updates;
         this.goOnAs = goOnAs;
-        this.identities = identities;
+        this.replicaIds = replicaIds;
         this.takesPart = takesPart;
         this.handedOver = new InternalSet<>(state.objects(), OBJECT, Turn::parse);
     }
 
-    /* An identity that was handed over. While it waits for a newcomer, it names its last user: that replica has left, even if peers only now learn
+    /* A replica ID that was handed over. While it waits for a newcomer, it names its last user: that replica has left, even if peers only now learn
      * that it had joined. */
     private record Turn(
-            ReplicaId identity,
+            ReplicaId replicaId,
             long lives,
             ReplicaId owner,
             @Nullable ReplicaId last,
             boolean isLent) {
 
         Turn ownedBy(ReplicaId newOwner, @Nullable ReplicaId newLast) {
-            return new Turn(identity, lives, newOwner, newLast, isLent);
+            return new Turn(replicaId, lives, newOwner, newLast, isLent);
         }
 
         Turn lent() {
-            return new Turn(identity, lives, owner, last, true);
+            return new Turn(replicaId, lives, owner, last, true);
         }
 
         String toText() {
-            return VersionVector.of(identity, lives).toText() + " " + owner + (last == null ? "" : " " + last)
+            return VersionVector.of(replicaId, lives).toText() + " " + owner + (last == null ? "" : " " + last)
                     + (isLent ? LENT : "");
         }
 
@@ -151,18 +151,18 @@ public final class Handover implements Upkeep {
                 return Optional.empty();
             }
             VersionVector lives = VersionVector.parse(parts[0]);
-            ReplicaId identity = InternalSet.onlyOrigin(lives);
+            ReplicaId replicaId = InternalSet.onlyOrigin(lives);
             ReplicaId last = parts.length == 2 ? null : InternalSet.replica(parts[2]);
-            return Optional.of(new Turn(identity, lives.get(identity), InternalSet.replica(parts[1]), last, isLent));
+            return Optional.of(new Turn(replicaId, lives.get(replicaId), InternalSet.replica(parts[1]), last, isLent));
         }
     }
 
-    /** Gives all identities of this replica to an heir; returns whether there was any. */
+    /** Gives all replica IDs of this replica to an heir; returns whether there was any. */
     public boolean handOver(ReplicaId heir) {
         return lock.changing(() -> {
             List<Turn> turns = handedOver.elements();
             boolean hasNothing =
-                    state.identity().lastEvent() == 0 && turns.stream().noneMatch(turn -> isFree(turn, turns));
+                    state.replicaId().lastEvent() == 0 && turns.stream().noneMatch(turn -> isFree(turn, turns));
             if (!takesPart || hasNothing || isMine(heir, turns)) {
                 return false;
             }
@@ -171,7 +171,7 @@ public final class Handover implements Upkeep {
         });
     }
 
-    /** Gives an heir the unused identities, and if this replica ends, also its own and those that are still on their way to it. */
+    /** Gives an heir the unused replica IDs, and if this replica ends, also its own and those that are still on their way to it. */
     public boolean leave(ReplicaId heir, boolean ends) {
         return lock.changing(() -> {
             List<Turn> turns = handedOver.elements();
@@ -184,9 +184,9 @@ public final class Handover implements Upkeep {
             } else if (turns.stream().anyMatch(turn -> isKept(turn, turns))) {
                 update(set -> {
                     giveUnused(set, heir, turns);
-                    // Its own identity may belong to it only through one that it gives away.
+                    // Its own replica ID may belong to it only through one that it gives away.
                     turns.stream()
-                            .filter(turn -> turn.identity.equals(state.id()))
+                            .filter(turn -> turn.replicaId.equals(state.id()))
                             .forEach(turn -> replace(set, turn, putDown(turn)));
                 });
             }
@@ -194,11 +194,11 @@ public final class Handover implements Upkeep {
         });
     }
 
-    /** Returns whether {@link #leave} has an identity to give that was ever used. */
+    /** Returns whether {@link #leave} has a replica ID to give that was ever used. */
     public boolean needsHeir(boolean ends) {
         return lock.call(() -> {
             List<Turn> turns = handedOver.elements();
-            return (takesPart && ends && state.identity().lastEvent() > 0)
+            return (takesPart && ends && state.replicaId().lastEvent() > 0)
                     || onlyKeepsRights()
                     || turns.stream().anyMatch(turn -> isKept(turn, turns));
         });
@@ -211,7 +211,7 @@ public final class Handover implements Upkeep {
                 && state.objects().all().stream().anyMatch(entry -> entry.type().equals(BoundedCounter.type())));
     }
 
-    /* Whether this replica has adopted an identity with rights, and has changed no bounded counter since. */
+    /* Whether this replica has adopted a replica ID with rights, and has changed no bounded counter since. */
     private boolean onlyKeepsRights() {
         ReplicaId own = state.id();
         return own.equals(inherited)
@@ -221,19 +221,19 @@ public final class Handover implements Upkeep {
                         .allMatch(entry -> entry.clock().vector().get(own) <= inheritedAt);
     }
 
-    /* What peers still give to the forwarded name follows the present identity, instead of belonging to this replica. */
+    /* What peers still give to the forwarded name follows the present replica ID, instead of belonging to this replica. */
     private void end(ReplicaId heir, List<Turn> turns, @Nullable ReplicaId forwarded) {
         ReplicaId own = state.id();
         update(set -> {
             giveUnused(set, heir, turns);
-            turns.stream().filter(turn -> turn.identity.equals(own)).forEach(turn -> set.remove(turn.toText()));
+            turns.stream().filter(turn -> turn.replicaId.equals(own)).forEach(turn -> set.remove(turn.toText()));
             set.add(new Turn(own, livesBefore + 1, heir, self(), notes().hasLoans(own)).toText());
             if (forwarded != null) {
                 notes().used(set, own, forwarded, livesBefore + 1);
             }
         });
         unused.remove(forwarded);
-        goOnAs.accept(identities.get(), 0);
+        goOnAs.accept(replicaIds.get(), 0);
         afterEnd = state.id();
         livesBefore = 0;
         name = null;
@@ -248,41 +248,41 @@ public final class Handover implements Upkeep {
     }
 
     private boolean isKept(Turn turn, List<Turn> turns) {
-        return !turn.identity.equals(state.id()) && isMine(turn.owner, turns);
+        return !turn.replicaId.equals(state.id()) && isMine(turn.owner, turns);
     }
 
     /**
-     * Lets this replica take rights of an unused identity, if it owns that identity and has all its events. The caller must hold the
+     * Lets this replica take rights of an unused replica ID, if it owns that replica ID and has all its events. The caller must hold the
      * replica's lock.
      *
      * @param taking takes the rights, with events of this replica
-     * @return whether this replica owns the identity
+     * @return whether this replica owns the replica ID
      */
-    public boolean lend(ReplicaId identity, Runnable taking) {
+    public boolean lend(ReplicaId replicaId, Runnable taking) {
         List<Turn> turns = handedOver.elements();
         Optional<Turn> kept = turns.stream()
-                .filter(turn -> turn.identity.equals(identity) && mayBeMine(turn.owner) && isFree(turn, turns))
+                .filter(turn -> turn.replicaId.equals(replicaId) && mayBeMine(turn.owner) && isFree(turn, turns))
                 .findFirst();
-        long before = state.identity().lastEvent();
+        long before = state.replicaId().lastEvent();
         kept.ifPresent(turn -> {
             taking.run();
-            long last = state.identity().lastEvent();
+            long last = state.replicaId().lastEvent();
             if (last > before) {
                 update(set -> {
                     putDown(set, turns);
                     replace(set, putDown(turn), putDown(turn).lent());
-                    notes().lent(set, identity, state.id(), last);
+                    notes().lent(set, replicaId, state.id(), last);
                 });
             }
         });
         return kept.isPresent();
     }
 
-    /** Gives an unused identity to a newcomer, now or when there is one; returns whether it got one now. */
+    /** Gives an unused replica ID to a newcomer, now or when there is one; returns whether it got one now. */
     public boolean passOn(ReplicaId newcomer) {
         return lock.changing(() -> {
             boolean given = passOnNow(newcomer);
-            if (!given && isWithoutIdentity(newcomer) && newcomers.size() < MAX_NEWCOMERS) {
+            if (!given && isWithoutReplicaId(newcomer) && newcomers.size() < MAX_NEWCOMERS) {
                 newcomers = newcomers.isEmpty() ? new LinkedHashSet<>() : newcomers;
                 newcomers.add(newcomer);
             }
@@ -291,7 +291,7 @@ public final class Handover implements Upkeep {
     }
 
     /**
-     * Returns the identities whose last user has ended. The caller must hold the replica's lock.
+     * Returns the replica IDs whose last user has ended. The caller must hold the replica's lock.
      *
      * @param includesGiven whether to include those that a successor has, or may have, without having made an event
      */
@@ -303,8 +303,8 @@ public final class Handover implements Upkeep {
         VersionVector clock = handedOver.clock();
         for (Turn turn : handedOver.elements()) {
             if ((turn.waits() || includesGiven)
-                    && clock.get(turn.identity) == state.received().max(turn.identity)) {
-                ended.add(turn.identity);
+                    && clock.get(turn.replicaId) == state.received().max(turn.replicaId)) {
+                ended.add(turn.replicaId);
             }
             if (turn.last != null && state.received().max(turn.last) == 0) {
                 ended.add(turn.last);
@@ -313,12 +313,12 @@ public final class Handover implements Upkeep {
         return ended;
     }
 
-    /** Stops waiting for an identity for a newcomer. */
+    /** Stops waiting for a replica ID for a newcomer. */
     public void forget(ReplicaId gone) {
         lock.run(() -> newcomers.remove(gone));
     }
 
-    private boolean isWithoutIdentity(ReplicaId newcomer) {
+    private boolean isWithoutReplicaId(ReplicaId newcomer) {
         List<Turn> turns = handedOver.elements();
         return !isMine(newcomer, turns)
                 && state.received().max(newcomer) == 0
@@ -329,14 +329,14 @@ public final class Handover implements Upkeep {
     private boolean passOnNow(ReplicaId newcomer) {
         List<Turn> turns = handedOver.elements();
         Optional<Turn> free = turns.stream().filter(turn -> isFree(turn, turns)).findFirst();
-        if (free.isEmpty() || !isWithoutIdentity(newcomer)) {
+        if (free.isEmpty() || !isWithoutReplicaId(newcomer)) {
             return false;
         }
         Turn given = putDown(free.get());
         update(set -> {
             putDown(set, turns);
             replace(set, given, given.ownedBy(newcomer, null));
-            notes().gave(set, given.identity, self());
+            notes().gave(set, given.replicaId, self());
         });
         return true;
     }
@@ -349,7 +349,7 @@ public final class Handover implements Upkeep {
         return notes;
     }
 
-    /** Passes an identity on or adopts one, if that has become possible. */
+    /** Passes a replica ID on or adopts one, if that has become possible. */
     @Override
     public void afterMessage() {
         takeOver();
@@ -357,8 +357,8 @@ public final class Handover implements Upkeep {
         if (formerRights != null && name != null) {
             formerRights.collect(name);
         }
-        if (!newcomers.isEmpty() && state.identity().lastEvent() > 0) {
-            newcomers.removeIf(newcomer -> passOnNow(newcomer) || !isWithoutIdentity(newcomer));
+        if (!newcomers.isEmpty() && state.replicaId().lastEvent() > 0) {
+            newcomers.removeIf(newcomer -> passOnNow(newcomer) || !isWithoutReplicaId(newcomer));
         }
     }
 
@@ -373,7 +373,7 @@ public final class Handover implements Upkeep {
     }
 
     /*
-     * Marks the identities as waiting that were given to this replica, and that it cannot adopt. A newcomer adopts one without an event, so
+     * Marks the replica IDs as waiting that were given to this replica, and that it cannot adopt. A newcomer adopts one without an event, so
      * peers would take them for used, and compaction would wait for their reports.
      */
     private void markUnused() {
@@ -386,7 +386,7 @@ public final class Handover implements Upkeep {
     }
 
     private boolean canAdopt() {
-        return takesPart && state.identity().lastEvent() == 0;
+        return takesPart && state.replicaId().lastEvent() == 0;
     }
 
     /* Rules out the other running replicas in constant time: an owner that has ended has made an event or has left a note. */
@@ -397,34 +397,34 @@ public final class Handover implements Upkeep {
                 || notes().users().containsKey(owner);
     }
 
-    /* without the element, nobody could tell which identity to retire when this replica is killed */
+    /* without the element, nobody could tell which replica ID to retire when this replica is killed */
     private void claimAgain() {
         ReplicaId own = state.id();
         if (own.equals(inherited)
                 && !state.received().isRetired(own)
-                && handedOver.elements().stream().noneMatch(turn -> turn.identity.equals(own))) {
+                && handedOver.elements().stream().noneMatch(turn -> turn.replicaId.equals(own))) {
             update(set -> set.add(new Turn(own, livesBefore, self(), null, notes().hasLoans(own)).toText()));
         }
     }
 
-    /** Whether this replica hands over and takes over identities, which it does if it has no storage. */
+    /** Whether this replica hands over and takes over replica IDs, which it does if it has no storage. */
     public boolean takesPart() {
         return takesPart;
     }
 
-    /** Returns the identities that have ended with a member, and removes their elements. Guarded by the replica's lock. */
+    /** Returns the replica IDs that have ended with a member, and removes their elements. Guarded by the replica's lock. */
     List<ReplicaId> abandon(ReplicaId member) {
         List<Turn> turns = handedOver.elements();
-        if (isMine(member, turns) || turns.stream().anyMatch(turn -> turn.identity.equals(member))) {
+        if (isMine(member, turns) || turns.stream().anyMatch(turn -> turn.replicaId.equals(member))) {
             return List.of(); // it has handed over all that it had
         }
         List<Turn> ended = turns.stream()
-                .filter(turn -> lastOwner(turn, turns).equals(member) && !turn.identity.equals(state.id()))
+                .filter(turn -> lastOwner(turn, turns).equals(member) && !turn.replicaId.equals(state.id()))
                 .toList();
         Set<ReplicaId> withRights = ended.isEmpty() ? Set.of() : withRights();
-        /* if the member was only cut off, it can still pass on the unused identities that have rights */
+        /* if the member was only cut off, it can still pass on the unused replica IDs that have rights */
         List<Turn> useless = ended.stream()
-                .filter(turn -> !turn.waits() || !withRights.contains(turn.identity))
+                .filter(turn -> !turn.waits() || !withRights.contains(turn.replicaId))
                 .toList();
         if (!useless.isEmpty()) {
             update(set -> {
@@ -432,25 +432,25 @@ public final class Handover implements Upkeep {
                 for (Turn turn : ended) {
                     if (useless.contains(turn)) {
                         set.remove(turn.toText());
-                        notes().abandon(set, turn.identity);
+                        notes().abandon(set, turn.replicaId);
                     }
-                    if (withRights.contains(turn.identity)) {
-                        notes().held(set, turn.identity, member);
+                    if (withRights.contains(turn.replicaId)) {
+                        notes().held(set, turn.replicaId, member);
                     }
                 }
             });
         }
-        return Stream.concat(Stream.of(member), ended.stream().map(Turn::identity))
+        return Stream.concat(Stream.of(member), ended.stream().map(Turn::replicaId))
                 .toList();
     }
 
-    /* an owner may have handed over its own identity at the same time */
+    /* an owner may have handed over its own replica ID at the same time */
     private ReplicaId lastOwner(Turn turn, List<Turn> turns) {
         ReplicaId owner = turn.owner;
         for (int steps = 0; steps < turns.size(); steps++) {
             ReplicaId last = notes().users().getOrDefault(owner, owner);
             Optional<Turn> next =
-                    turns.stream().filter(other -> other.identity.equals(last)).findFirst();
+                    turns.stream().filter(other -> other.replicaId.equals(last)).findFirst();
             if (next.isEmpty()) {
                 break;
             }
@@ -459,7 +459,7 @@ public final class Handover implements Upkeep {
         return owner;
     }
 
-    /** Returns the identities that have rights in any bounded counter. Visits all objects. */
+    /** Returns the replica IDs that have rights in any bounded counter. Visits all objects. */
     Set<ReplicaId> withRights() {
         Set<ReplicaId> owners = new HashSet<>();
         state.objects().all().stream()
@@ -470,37 +470,37 @@ public final class Handover implements Upkeep {
         return owners;
     }
 
-    /** Returns the unused identities that this replica may give away. Guarded by the replica's lock. */
+    /** Returns the unused replica IDs that this replica may give away. Guarded by the replica's lock. */
     List<ReplicaId> kept() {
         List<Turn> turns = handedOver.elements();
         return turns.stream()
                 .filter(turn -> turn.waits() && isFree(turn, turns))
-                .map(Turn::identity)
+                .map(Turn::replicaId)
                 .toList();
     }
 
-    /** Removes some of the {@link #kept} identities, so that no replica gets them. Guarded by the replica's lock. */
-    void drop(List<ReplicaId> identities) {
+    /** Removes some of the {@link #kept} replica IDs, so that no replica gets them. Guarded by the replica's lock. */
+    void drop(List<ReplicaId> replicaIds) {
         List<Turn> turns = handedOver.elements();
-        if (!identities.isEmpty()) {
+        if (!replicaIds.isEmpty()) {
             update(set -> {
                 putDown(set, turns); // others may belong to this replica only through these
                 turns.stream()
-                        .filter(turn -> identities.contains(turn.identity))
+                        .filter(turn -> replicaIds.contains(turn.replicaId))
                         .forEach(turn -> {
                             set.remove(putDown(turn).toText());
-                            notes().drop(set, turn.identity);
+                            notes().drop(set, turn.replicaId);
                         });
             });
         }
     }
 
     /**
-     * Returns which member has which identities now.
+     * Returns which member has which replica IDs now.
      *
      * @param members the members that the node lists, each with whether it runs
      */
-    public MemberIdentities among(Map<ReplicaId, Boolean> members) {
+    public MemberReplicaIds among(Map<ReplicaId, Boolean> members) {
         return lock.call(() -> {
             List<Turn> turns = handedOver.elements();
             Map<ReplicaId, ReplicaId> owners = notes().holders();
@@ -509,12 +509,12 @@ public final class Handover implements Upkeep {
                 ReplicaId owner = lastOwner(turn, turns);
                 /* The path of the owners ends early if it led through an element that was abandoned. */
                 if (members.containsKey(owner)
-                        || !owners.containsKey(turn.identity)
-                        || !state.received().isGone(turn.identity)) {
-                    owners.put(turn.identity, owner);
+                        || !owners.containsKey(turn.replicaId)
+                        || !state.received().isGone(turn.replicaId)) {
+                    owners.put(turn.replicaId, owner);
                 }
                 if (!turn.waits() && state.received().max(turn.owner) == 0) {
-                    adopted.putIfAbsent(turn.owner, turn.identity);
+                    adopted.putIfAbsent(turn.owner, turn.replicaId);
                 }
             }
             List<ReplicaId> origins = state.received().version().origins();
@@ -522,11 +522,11 @@ public final class Handover implements Upkeep {
                     origins.stream().filter(origin -> origin.incarnation() > 0).toList();
             Set<ReplicaId> retired = new HashSet<>(
                     origins.stream().filter(state.received()::isRetired).toList());
-            return new MemberIdentities(state.id(), members, owners, adopted, renewed, retired);
+            return new MemberReplicaIds(state.id(), members, owners, adopted, renewed, retired);
         });
     }
 
-    /* records this replica as the owner of identities that it only holds through the identity of another owner */
+    /* records this replica as the owner of replica IDs that it only holds through the replica ID of another owner */
     private void putDown(AddWinsSet<String> set, List<Turn> turns) {
         for (Turn turn : turns) {
             if (isMine(turn.owner, turns) && !turn.equals(putDown(turn))) {
@@ -536,7 +536,7 @@ public final class Handover implements Upkeep {
     }
 
     private Turn putDown(Turn turn) {
-        boolean isUsed = turn.identity.equals(state.id());
+        boolean isUsed = turn.replicaId.equals(state.id());
         return turn.ownedBy(self(), isUsed ? null : turn.waits() ? turn.last : self());
     }
 
@@ -544,15 +544,15 @@ public final class Handover implements Upkeep {
         return name == null ? state.id() : name;
     }
 
-    /* an identity that was retired in the meantime is useless */
+    /* a replica ID that was retired in the meantime is useless */
     private void replace(AddWinsSet<String> set, Turn before, Turn after) {
         set.remove(before.toText());
-        if (!state.received().isRetired(after.identity)) {
+        if (!state.received().isRetired(after.replicaId)) {
             set.add(after.toText());
         }
     }
 
-    /* adopts an identity that was given to this replica, if it has not used its own yet */
+    /* adopts a replica ID that was given to this replica, if it has not used its own yet */
     private void takeOver() {
         if (!canAdopt()) {
             return;
@@ -565,14 +565,14 @@ public final class Handover implements Upkeep {
             name = state.id();
             unused = OnDemand.list(unused);
             unused.add(name);
-            goOnAs.accept(turn.identity, state.received().contiguous(turn.identity));
-            state.identity().beginLife(turn.lives);
+            goOnAs.accept(turn.replicaId, state.received().contiguous(turn.replicaId));
+            state.replicaId().beginLife(turn.lives);
             livesBefore = turn.lives;
-            inherited = turn.identity;
+            inherited = turn.replicaId;
             if (formerRights == null) {
                 formerRights = new FormerRights(state.objects(), updates);
             }
-            inheritedAt = state.identity().lastEvent();
+            inheritedAt = state.replicaId().lastEvent();
             if (turn.waits()) {
                 update(set -> putDown(set, turns));
             }
@@ -583,13 +583,13 @@ public final class Handover implements Upkeep {
         });
     }
 
-    /** Adopts the identity of a replica that has ended; returns whether that was safe. */
-    public boolean resume(ReplicaId identity, int life) {
+    /** Adopts the ID of a replica that has ended; returns whether that was safe. */
+    public boolean resume(ReplicaId replicaId, int life) {
         return lock.changing(() -> {
-            long last = state.received().contiguous(identity);
+            long last = state.received().contiguous(replicaId);
             if (!canAdopt()
-                    || state.received().max(identity) > last
-                    || state.received().isRetired(identity)
+                    || state.received().max(replicaId) > last
+                    || state.received().isRetired(replicaId)
                     || !state.history().early().isEmpty()
                     || isAnyOperationPending()) {
                 return false;
@@ -597,8 +597,8 @@ public final class Handover implements Upkeep {
             name = state.id();
             unused = OnDemand.list(unused);
             unused.add(name);
-            goOnAs.accept(identity, last);
-            state.identity().beginLife(life);
+            goOnAs.accept(replicaId, last);
+            state.replicaId().beginLife(life);
             livesBefore = life;
             return true;
         });
@@ -608,7 +608,7 @@ public final class Handover implements Upkeep {
         return !state.objects().withPendingOperations().isEmpty();
     }
 
-    /** Waits for the latest version of a peer, and briefly for an identity; returns whether the version is covered. */
+    /** Waits for the latest version of a peer, and briefly for a replica ID; returns whether the version is covered. */
     public boolean await(Duration timeout) throws InterruptedException {
         long start = state.settings().monotonicNanos();
         if (!waiters.await(Token.of(state.counters().peerVersion()), timeout)) {
@@ -640,15 +640,15 @@ public final class Handover implements Upkeep {
     private boolean isExpecting() {
         return canAdopt()
                 && handedOver.elements().stream()
-                        .anyMatch(turn -> turn.waits() && !state.received().isRetired(turn.identity));
+                        .anyMatch(turn -> turn.waits() && !state.received().isRetired(turn.replicaId));
     }
 
-    /* whether this replica may use the identity or give it away */
+    /* whether this replica may use the replica ID or give it away */
     private boolean isFree(Turn turn, List<Turn> turns) {
-        return !turn.identity.equals(state.id())
-                && !state.received().isRetired(turn.identity)
+        return !turn.replicaId.equals(state.id())
+                && !state.received().isRetired(turn.replicaId)
                 && isMine(turn.owner, turns)
-                && isComplete(turn.identity, turns);
+                && isComplete(turn.replicaId, turns);
     }
 
     /* Follows the heirs of the replicas that have ended. */
@@ -662,7 +662,7 @@ public final class Handover implements Upkeep {
                 return true;
             }
             Turn next = turns.stream()
-                    .filter(turn -> turn.identity.equals(last))
+                    .filter(turn -> turn.replicaId.equals(last))
                     .findFirst()
                     .orElse(null);
             if (next == null || !isComplete(last, turns)) {
@@ -680,7 +680,7 @@ public final class Handover implements Upkeep {
             }
             returned.add(gift);
             path.clear();
-            present = notes().giverOf(gift.identity).orElseThrow();
+            present = notes().giverOf(gift.replicaId).orElseThrow();
         }
         return true;
     }
@@ -688,20 +688,20 @@ public final class Handover implements Upkeep {
     /* All replicas choose the same one, wherever they enter the cycle. */
     private @Nullable Turn giftIn(List<Turn> cycle) {
         return cycle.stream()
-                .filter(turn -> !turn.waits() && notes().giverOf(turn.identity).isPresent())
-                .min(Comparator.comparing(Turn::identity))
+                .filter(turn -> !turn.waits() && notes().giverOf(turn.replicaId).isPresent())
+                .min(Comparator.comparing(Turn::replicaId))
                 .orElse(null);
     }
 
-    /* Whether all events of an identity have arrived; its last event is the handover. Waiting operations count as missing, since their numbers
+    /* Whether all events of a replica ID have arrived; its last event is the handover. Waiting operations count as missing, since their numbers
      * would be used again. Each owner replaces the element of the one before, so a second element shows that the change of one is missing. */
-    private boolean isComplete(ReplicaId identity, List<Turn> turns) {
-        long last = handedOver.clock().get(identity);
+    private boolean isComplete(ReplicaId replicaId, List<Turn> turns) {
+        long last = handedOver.clock().get(replicaId);
         return last > 0
-                && state.received().contiguous(identity) == last
-                && state.received().max(identity) == last
-                && turns.stream().filter(turn -> turn.identity.equals(identity)).count() == 1
-                && notes().areLoansKnown(identity, state.received())
+                && state.received().contiguous(replicaId) == last
+                && state.received().max(replicaId) == last
+                && turns.stream().filter(turn -> turn.replicaId.equals(replicaId)).count() == 1
+                && notes().areLoansKnown(replicaId, state.received())
                 && !isAnyOperationPending();
     }
 

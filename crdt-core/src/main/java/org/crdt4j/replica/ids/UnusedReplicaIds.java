@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.replica.identity;
+package org.crdt4j.replica.ids;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,22 +16,22 @@ import org.crdt4j.replica.write.Updates;
 import org.crdt4j.set.AddWinsSet;
 
 /**
- * Retires the identities that this replica keeps and that no process has taken over for long. Guarded by the replica's lock.
+ * Retires the replica IDs that this replica keeps and that no process has taken over for long. Guarded by the replica's lock.
  *
- * <p>The retirement is provisional: the identity leaves the versions, and a later process can still adopt it with its rights. A cluster that
- * needs one more process during each deployment thus adds no identity to its counters.
+ * <p>The retirement is provisional: the replica ID leaves the versions, and a later process can still adopt it with its rights. A cluster that
+ * needs one more process during each deployment thus adds no replica ID to its counters.
  */
-final class UnusedIdentities {
+final class UnusedReplicaIds {
 
-    /** A replica keeps so many retired identities without rights for later processes, and drops the others. */
+    /** A replica keeps so many retired replica IDs without rights for later processes, and drops the others. */
     static final int MAX_SPARE = 64;
 
-    /* Since when an identity has been unused, after its last event. It is replicated, since its keepers may each run for a shorter time than it has
+    /* Since when a replica ID has been unused, after its last event. It is replicated, since its keepers may each run for a shorter time than it has
      * to wait. Releases up to 0.6.0 ignore elements of five words. */
-    private record Since(ReplicaId identity, long event, long millis) {
+    private record Since(ReplicaId replicaId, long event, long millis) {
 
         String toText() {
-            return "UNUSED " + identity + " " + event + " since " + millis;
+            return "UNUSED " + replicaId + " " + event + " since " + millis;
         }
 
         static Optional<Since> parse(String text) {
@@ -48,7 +48,7 @@ final class UnusedIdentities {
     private final Handover handover;
     private final InternalSet<Since> times;
 
-    UnusedIdentities(ReplicaState state, Updates updates, Handover handover) {
+    UnusedReplicaIds(ReplicaState state, Updates updates, Handover handover) {
         this.state = state;
         this.updates = updates;
         this.handover = handover;
@@ -56,24 +56,24 @@ final class UnusedIdentities {
     }
 
     /**
-     * Notes the time for identities that have become unused, and retires those that are due. Times are in milliseconds.
+     * Notes the time for replica IDs that have become unused, and retires those that are due. Times are in milliseconds.
      *
-     * @return the identities that were dropped, and that no replica will use again
+     * @return the replica IDs that were dropped, and that no replica will use again
      */
     List<ReplicaId> review(long now, long patience, Consumer<ReplicaId> retire) {
         List<ReplicaId> kept = handover.kept();
         Map<ReplicaId, Long> known = new HashMap<>();
         times.elements().stream()
                 .filter(since -> isValid(since, now))
-                .forEach(since -> known.put(since.identity, since.millis));
+                .forEach(since -> known.put(since.replicaId, since.millis));
         List<Since> added = new ArrayList<>();
         List<ReplicaId> due = new ArrayList<>();
-        for (ReplicaId identity : kept) {
-            Long since = known.get(identity);
+        for (ReplicaId replicaId : kept) {
+            Long since = known.get(replicaId);
             if (since != null && now - since >= patience) {
-                due.add(identity);
-            } else if (since == null && !state.received().isGone(identity)) {
-                added.add(new Since(identity, state.received().max(identity), now));
+                due.add(replicaId);
+            } else if (since == null && !state.received().isGone(replicaId)) {
+                added.add(new Since(replicaId, state.received().max(replicaId), now));
             }
         }
         if (added.isEmpty() && due.isEmpty()) {
@@ -91,8 +91,8 @@ final class UnusedIdentities {
 
     /* A time from a clock that was far ahead would put the retirement off by as much. */
     private boolean isValid(Since since, long now) {
-        return state.received().max(since.identity) <= since.event
-                && !state.received().isGone(since.identity)
+        return state.received().max(since.replicaId) <= since.event
+                && !state.received().isGone(since.replicaId)
                 && since.millis <= now + HybridClock.DEFAULT_MAX_SKEW.toMillis();
     }
 
@@ -102,7 +102,7 @@ final class UnusedIdentities {
         }
         Set<ReplicaId> withRights = handover.withRights();
         List<ReplicaId> surplus = kept.stream()
-                .filter(identity -> state.received().isGone(identity) && !withRights.contains(identity))
+                .filter(replicaId -> state.received().isGone(replicaId) && !withRights.contains(replicaId))
                 .skip(MAX_SPARE)
                 .toList();
         handover.drop(surplus);
