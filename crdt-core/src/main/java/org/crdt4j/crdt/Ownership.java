@@ -65,7 +65,7 @@ public final class Ownership {
     static IllegalStateException refusalOfJoin(Object object) {
         return new IllegalStateException("this " + object.getClass().getSimpleName()
                 + " belongs to a Replica, which would neither store nor send what is joined into it."
-                + " To move a plain object in, copy its value at one replica, as in set.addAll(plain.value())"
-                + " or counter.increment(plain.value())");
+                + " To move a standalone CRDT in, copy its value at one replica, as in set.addAll(standalone.value())"
+                + " or counter.increment(standalone.value())");
     }
 }

@@ -263,8 +263,8 @@ final class ReadinessTest {
             assertGetData(start("sure", "sure:7400"));
             assertGetData(start("rejected", "rejected:7400", "down:7400"));
             assertGetData(start("unsure", "unsure:7400", "unknown:7400"));
-            assertTrue(log.await("unsure: founds a new cluster", "unknown:7400"));
-            assertTrue(log.await("rejected: founds a new cluster", "down:7400", "firewall", "joinOnly()"));
+            assertTrue(log.await("unsure: bootstraps a new cluster", "unknown:7400"));
+            assertTrue(log.await("rejected: bootstraps a new cluster", "down:7400", "firewall", "joinOnly()"));
             assertEquals(2, log.with("founds").size(), log::toString);
         }
     }
@@ -299,7 +299,7 @@ final class ReadinessTest {
         try (CapturedLog log = new CapturedLog()) {
             assertGetData(start(builder("listed").seedsFrom(() -> List.of("listed:7400"))));
             assertGetData(start(builder("first").seedsFrom(List::of)));
-            assertTrue(log.await("first: founds a new cluster", "the function for seeds"));
+            assertTrue(log.await("first: bootstraps a new cluster", "the function for seeds"));
         }
     }
 

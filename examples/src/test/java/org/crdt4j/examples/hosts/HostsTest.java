@@ -105,7 +105,7 @@ final class HostsTest {
 
         off.plugIn();
         hosts.forEach(Host::firewall);
-        await("eu founds the cluster", () -> first.hasLogged("founds a new cluster", off.address));
+        await("eu founds the cluster", () -> first.hasLogged("bootstraps a new cluster", off.address));
         awaitMesh(nodes);
         writeAndAudit(1, nodes);
     }
@@ -122,7 +122,7 @@ final class HostsTest {
         network.name("orders", old.address, eager.address, careful.address);
         Node founder = eager.start(ledger, "seeds=orders:7400");
         Node joiner = careful.start(ledger, "seeds=orders:7400", "joinOnly=true");
-        await("the warning", () -> founder.hasLogged("founds a new cluster", old.address, "joinOnly()"));
+        await("the warning", () -> founder.hasLogged("bootstraps a new cluster", old.address, "joinOnly()"));
         await("the reason for waiting", () -> joiner.hasLogged("is not ready", "joinOnly()"));
         assertFalse(joiner.isReady());
 

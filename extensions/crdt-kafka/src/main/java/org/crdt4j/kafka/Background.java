@@ -38,7 +38,7 @@ final class Background implements AutoCloseable {
         follower = new Loop(pool("follower", 1), "reading changes");
         keeper = new Loop(pool("keeper", 1), "writing states");
         alarm = new Loop(pool("alarm", 1), "looking for overdue states");
-        upkeep = new Loop(pool("upkeep", 1), "the upkeep of shards");
+        upkeep = new Loop(pool("upkeep", 1), "the background work of shards");
         closing = new Loop(pool("closing", 1), "writing the last states");
         opening = pool("opening", Integer.MAX_VALUE);
         listeners = pool("listeners", 1);

@@ -130,7 +130,7 @@ final class Maintenance implements Runnable {
     private void forget() {
         if (System.nanoTime() - forgottenAt > FORGET_NANOS) {
             forgottenAt = System.nanoTime();
-            shards.forEachWritable(shard -> attempt("old traces cannot be dropped", shard.upkeep::runAll));
+            shards.forEachWritable(shard -> attempt("old tombstones cannot be dropped", shard.upkeep::runAll));
         }
     }
 

@@ -59,8 +59,8 @@ final class Membership {
             LOGGER.log(
                     Level.WARNING,
                     "'" + object.name() + "' counts nothing of " + topic
-                            + " here until its gossip node has the data of the"
-                            + " cluster: check that the seeds of the node answer");
+                            + " here until its gossip node has completed its initial"
+                            + " sync: check that the seeds of the node answer");
         }
         isWaiting = !hasData;
         return hasData;

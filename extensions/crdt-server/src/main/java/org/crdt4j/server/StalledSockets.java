@@ -92,7 +92,7 @@ final class StalledSockets {
         if (wasOpen && logLimit.admits("stalled")) {
             Watchdog.LOGGER.log(
                     Level.WARNING,
-                    "a socket is closed because the web server has stopped serving it, as it can in a lack of heap."
+                    "a socket is closed because the web server has stopped serving it, as it can after an OutOfMemoryError."
                             + " Its client reconnects, and sends again what was not stored");
         }
     }

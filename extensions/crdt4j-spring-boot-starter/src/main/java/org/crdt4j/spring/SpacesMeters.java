@@ -39,7 +39,7 @@ record SpacesMeters(Spaces spaces, @Nullable LateChangeEvents lateChanges) imple
                 .register(registry);
         if (lateChanges != null) {
             FunctionCounter.builder(PREFIX + "late", lateChanges, events -> (double) events.count())
-                    .description("Changes that came after the traces which they needed were forgotten")
+                    .description("Changes that came after the tombstones which they needed were forgotten")
                     .register(registry);
         }
     }

@@ -245,7 +245,7 @@ public final class Unconfirmed {
 
     private static IllegalStateException interruption() {
         return new IllegalStateException(
-                "a lack of heap has interrupted a change of this space, so it is being loaded again: repeat the call");
+                "an OutOfMemoryError has interrupted a change of this space, so it is being loaded again: repeat the call");
     }
 
     /* If a fold fails, the change throws, and the next one tries again. */

@@ -107,7 +107,7 @@ final class HeldWrites {
             LOGGER.log(
                     replica.parts().isOpen() ? Level.WARNING : Level.DEBUG,
                     "the evictions of the cache " + cache
-                            + " that have waited for the data of the node cannot be sent; other"
+                            + " that have waited for the initial sync of the node cannot be sent; other"
                             + " instances may serve old values until crdt4j.cache.time-to-live has passed, unless you clear that cache",
                     refusal);
         }
