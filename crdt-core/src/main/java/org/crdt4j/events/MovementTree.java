@@ -3,21 +3,19 @@ package org.crdt4j.events;
 
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.crdt4j.internal.AvlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable AVL tree of movements in the order of their times; null is the empty tree. Each subtree knows for which
  * initial stocks all of its decisions are right. So a late event costs only the decisions that it changes.
  */
-final class MovementTree {
+final class MovementTree extends AvlNode<MovementTree> {
 
     /* This is beyond every stock, and sums with it do not overflow. */
     private static final long UNBOUNDED = Long.MAX_VALUE / 2;
 
-    private final @Nullable MovementTree left;
     private final Movement movement;
-    private final @Nullable MovementTree right;
-    private final int height;
     private final long sum;
     /* With less initial stock a served order lacks units, and with more an unserved one could have them. */
     private final long least;
@@ -25,10 +23,8 @@ final class MovementTree {
     private final boolean hasUnserved;
 
     private MovementTree(@Nullable MovementTree left, Movement movement, @Nullable MovementTree right) {
-        this.left = left;
+        super(left, right);
         this.movement = movement;
-        this.right = right;
-        height = 1 + Math.max(height(left), height(right));
         long after = sum(left) + movement.effect();
         sum = after + sum(right);
         long low = left == null ? -UNBOUNDED : left.least;
@@ -47,10 +43,6 @@ final class MovementTree {
 
     private static boolean isUnserved(Movement movement) {
         return movement.kind() == Movement.Kind.ORDER && !movement.isApplied();
-    }
-
-    private static int height(@Nullable MovementTree tree) {
-        return tree == null ? 0 : tree.height;
     }
 
     static long sum(@Nullable MovementTree tree) {
@@ -123,7 +115,11 @@ final class MovementTree {
     }
 
     Movement first() {
-        return left == null ? movement : left.first();
+        return leftmost().movement;
+    }
+
+    private MovementTree leftmost() {
+        return left == null ? this : left.leftmost();
     }
 
     /** Adds a movement, or replaces the one at its place. */
@@ -132,10 +128,12 @@ final class MovementTree {
             return new MovementTree(null, added, null);
         }
         int order = added.comparePlace(tree.movement);
-        return balanced(
-                order < 0 ? with(tree.left, added) : tree.left,
-                order == 0 ? added : tree.movement,
-                order > 0 ? with(tree.right, added) : tree.right);
+        if (order == 0) {
+            return new MovementTree(tree.left, added, tree.right);
+        }
+        return order < 0
+                ? tree.balanced(with(tree.left, added), tree.right)
+                : tree.balanced(tree.left, with(tree.right, added));
     }
 
     static @Nullable MovementTree without(@Nullable MovementTree tree, Movement place) {
@@ -144,37 +142,19 @@ final class MovementTree {
         }
         int order = place.comparePlace(tree.movement);
         if (order != 0) {
-            return balanced(
-                    order < 0 ? without(tree.left, place) : tree.left,
-                    tree.movement,
-                    order > 0 ? without(tree.right, place) : tree.right);
+            return order < 0
+                    ? tree.balanced(without(tree.left, place), tree.right)
+                    : tree.balanced(tree.left, without(tree.right, place));
         }
         if (tree.right == null) {
             return tree.left;
         }
-        Movement next = tree.right.first();
-        return balanced(tree.left, next, without(tree.right, next));
+        MovementTree next = tree.right.leftmost();
+        return next.balanced(tree.left, without(tree.right, next.movement));
     }
 
-    private static MovementTree balanced(@Nullable MovementTree left, Movement middle, @Nullable MovementTree right) {
-        if (left != null && left.height > height(right) + 1) {
-            MovementTree inner = left.right;
-            return inner == null || inner.height <= height(left.left)
-                    ? new MovementTree(left.left, left.movement, new MovementTree(inner, middle, right))
-                    : new MovementTree(
-                            new MovementTree(left.left, left.movement, inner.left),
-                            inner.movement,
-                            new MovementTree(inner.right, middle, right));
-        }
-        if (right != null && right.height > height(left) + 1) {
-            MovementTree inner = right.left;
-            return inner == null || inner.height <= height(right.right)
-                    ? new MovementTree(new MovementTree(left, middle, inner), right.movement, right.right)
-                    : new MovementTree(
-                            new MovementTree(left, middle, inner.left),
-                            inner.movement,
-                            new MovementTree(inner.right, right.movement, right.right));
-        }
-        return new MovementTree(left, middle, right);
+    @Override
+    protected MovementTree between(@Nullable MovementTree before, @Nullable MovementTree after) {
+        return new MovementTree(before, movement, after);
     }
 }

@@ -7,19 +7,17 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.LogEntry;
+import org.crdt4j.internal.AvlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a persistent AVL tree of decided events; null is the empty tree. Each subtree can say what it does to the stock, so the stock at
  * any time and the first wrong decision are found in O(log n).
  */
-final class DecisionTree {
+final class DecisionTree extends AvlNode<DecisionTree> {
 
-    private final @Nullable DecisionTree left;
     private final LogEntry<Long> event;
     private final boolean accepted;
-    private final @Nullable DecisionTree right;
-    private final byte height;
 
     /* Computed on demand, since events in order need none. Threads that race compute equal immutable values. */
     private @Nullable Effect effect;
@@ -50,11 +48,9 @@ final class DecisionTree {
 
     private DecisionTree(
             @Nullable DecisionTree left, LogEntry<Long> event, boolean accepted, @Nullable DecisionTree right) {
-        this.left = left;
+        super(left, right);
         this.event = event;
         this.accepted = accepted;
-        this.right = right;
-        this.height = (byte) (1 + Math.max(height(left), height(right)));
     }
 
     LogEntry<Long> event() {
@@ -63,10 +59,6 @@ final class DecisionTree {
 
     boolean isAccepted() {
         return accepted;
-    }
-
-    private static int height(@Nullable DecisionTree tree) {
-        return tree == null ? 0 : tree.height;
     }
 
     /** Returns a tree in which an event, new or not, has a given decision. */
@@ -107,25 +99,9 @@ final class DecisionTree {
                         of(events, accepted, middle + 1, to));
     }
 
-    private DecisionTree between(@Nullable DecisionTree before, @Nullable DecisionTree after) {
+    @Override
+    protected DecisionTree between(@Nullable DecisionTree before, @Nullable DecisionTree after) {
         return new DecisionTree(before, event, accepted, after);
-    }
-
-    /* the heights of the two sides differ by at most 2 */
-    private DecisionTree balanced(@Nullable DecisionTree before, @Nullable DecisionTree after) {
-        if (before != null && before.height > height(after) + 1) {
-            DecisionTree inner = before.right;
-            return inner != null && inner.height > height(before.left)
-                    ? inner.between(before.between(before.left, inner.left), between(inner.right, after))
-                    : before.between(before.left, between(inner, after));
-        }
-        if (after != null && after.height > height(before) + 1) {
-            DecisionTree inner = after.left;
-            return inner != null && inner.height > height(after.right)
-                    ? inner.between(between(before, inner.left), after.between(inner.right, after.right))
-                    : after.between(between(before, inner), after.right);
-        }
-        return between(before, after);
     }
 
     private Effect ownEffect() {
