@@ -23,7 +23,8 @@ final class MapReissue<K, S extends DotStore<S>> {
         this.isPartial = isPartial;
     }
 
-    static <K, S extends DotStore<S>> DotMap<K, S> of(DotMap<K, S> delta, EditStates<DotMap<K, S>> states, DeviceEdit edit) {
+    static <K, S extends DotStore<S>> DotMap<K, S> of(
+            DotMap<K, S> delta, EditStates<DotMap<K, S>> states, DeviceEdit edit) {
         MapReissue<K, S> result = new MapReissue<>(states, edit, delta.isPartial());
         DotMap<K, S> own = result.adapted(delta);
         for (int row = 0; row < own.size(); row++) {

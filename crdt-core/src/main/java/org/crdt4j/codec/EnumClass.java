@@ -86,6 +86,7 @@ record EnumClass(
 
     private IncompatibleTypeException unknown(String name) {
         return UnusableValues.changed(
-                this, "is the constant " + UnusableValues.shorten(name) + ", which is not known here: update this node");
+                this,
+                "is the constant " + UnusableValues.shorten(name) + ", which is not known here: update this node");
     }
 }

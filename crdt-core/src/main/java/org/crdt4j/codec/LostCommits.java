@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
-import org.crdt4j.crdt.CausalParts;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,6 +8,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.RunningTotals;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.CausalParts;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.platform.Logger;

@@ -107,8 +107,8 @@ final class Platform {
         try {
             return Currency.getInstance(code);
         } catch (IllegalArgumentException unknown) {
-            throw new IncompatibleTypeException(
-                    "the currency '" + UnusableValues.shorten(code) + "', which this Java runtime does not know: update it");
+            throw new IncompatibleTypeException("the currency '" + UnusableValues.shorten(code)
+                    + "', which this Java runtime does not know: update it");
         }
     }
 

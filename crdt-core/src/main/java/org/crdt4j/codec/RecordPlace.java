@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
+import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -216,5 +217,16 @@ final class RecordPlace {
             standIn = expected;
         }
         return ArrayComparison.equals(in.bytes().bytes(), start, in.bytes().position(), expected, 0, expected.length);
+    }
+
+    /** Boxes primitive types. */
+    private static final class Boxes {
+
+        private Boxes() {}
+
+        /** Returns the class of the objects that hold values of a type. */
+        static Class<?> of(Class<?> type) {
+            return MethodType.methodType(type).wrap().returnType();
+        }
     }
 }

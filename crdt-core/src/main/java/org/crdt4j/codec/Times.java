@@ -178,8 +178,8 @@ final class Times {
         try {
             zone = ZoneId.of(id);
         } catch (DateTimeException unknown) {
-            throw new IncompatibleTypeException(
-                    "the time zone '" + UnusableValues.shorten(id) + "', which this Java runtime does not know: update it");
+            throw new IncompatibleTypeException("the time zone '" + UnusableValues.shorten(id)
+                    + "', which this Java runtime does not know: update it");
         }
         if (zone instanceof ZoneOffset) {
             throw WireInput.corrupt("an offset in the place of a time zone");

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.EditStates;
 import org.crdt4j.counter.CountStore.Entry;
 import org.jspecify.annotations.Nullable;
 

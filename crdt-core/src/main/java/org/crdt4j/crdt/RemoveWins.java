@@ -4,19 +4,19 @@ package org.crdt4j.crdt;
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotContents;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.RepairDots;
-import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Revival;
-import org.crdt4j.causality.EditStates;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -116,7 +116,8 @@ public final class StandaloneMerge {
             Logger.named(Mergeable.class.getName())
                     .log(
                             Logger.Level.WARNING,
-                            "An object of type " + object.crdtType().name() + " has collected " + count + " replica IDs."
+                            "An object of type " + object.crdtType().name() + " has collected " + count
+                                    + " replica IDs."
                                     + " Each loaded, forked or deserialized copy that makes a change adds one."
                                     + " Keep a stored object with codec.column(type, place), whose rows do not grow."
                                     + " In a job, add many records to one object, as aggregateByKey does,"

@@ -35,7 +35,9 @@ final class RenamedPaths {
         }
         if (document != null && !document.kindsOf(MirroredRegister.noteOf(name)).isEmpty()) {
             return Objects.requireNonNullElse(
-                    MirroredRegister.onlyNameOf(Place.all(root, parent, List.of(name)).get(0)), name);
+                    MirroredRegister.onlyNameOf(
+                            Place.all(root, parent, List.of(name)).get(0)),
+                    name);
         }
         records.forEach(record -> check(document, name, record, changes));
         return name;

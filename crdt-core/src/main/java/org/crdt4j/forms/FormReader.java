@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.forms;
 
-import org.crdt4j.crdt.CausalParts;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.CausalParts;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.hooks.Renames;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.forms;
 
-import org.crdt4j.crdt.CausalParts;
-import org.crdt4j.crdt.Ownership;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -22,7 +20,9 @@ import java.util.SortedSet;
 import java.util.UUID;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.CausalParts;
 import org.crdt4j.crdt.Mergeable;
+import org.crdt4j.crdt.Ownership;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.document.Document;
 import org.crdt4j.error.LimitExceededException;

@@ -2,22 +2,22 @@
 package org.crdt4j.map;
 
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.DeviceEdit;
+import org.crdt4j.causality.DeviceRetiming;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotContents;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.causality.EventRenaming;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissuable;
 import org.crdt4j.causality.RepairDots;
-import org.crdt4j.causality.DeviceEdit;
-import org.crdt4j.causality.DeviceRetiming;
 import org.crdt4j.causality.Revival;
-import org.crdt4j.causality.EditStates;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.crdt.CausalParts;
 import java.util.HashMap;
 import java.util.Map;
 import org.crdt4j.causality.DotMap;
@@ -10,6 +9,7 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.CausalParts;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.ReplicaContext;

@@ -2,14 +2,14 @@
 package org.crdt4j.sequence;
 
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.Timed;
-import org.crdt4j.causality.EditStates;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;

@@ -12,13 +12,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
-import org.crdt4j.causality.HybridTimestamp;
-import org.crdt4j.causality.DeviceEdit;
-import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.EditStates;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.Stamped;
 import org.jspecify.annotations.Nullable;
 
 /**

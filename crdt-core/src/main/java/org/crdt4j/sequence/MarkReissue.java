@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
-import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Stamped;
 import org.jspecify.annotations.Nullable;
 

@@ -11,8 +11,8 @@ import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.RepairDots;
 import org.crdt4j.causality.Revival;
-import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.RevivalSurvivors;
+import org.crdt4j.causality.Stamped;
 import org.jspecify.annotations.Nullable;
 
 /** Brings back the characters and marks of an expired rich text, and attaches all marks to the copies; see {@link RichStore#revived}. */

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.EditStates;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissuable;
-import org.crdt4j.causality.DeviceEdit;
-import org.crdt4j.causality.EditStates;
 import org.crdt4j.sequence.Differences.Hunk;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.crdt4j.crdt.StandaloneMerge;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +24,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.StandaloneMerge;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
@@ -196,8 +196,8 @@ final class MergeIntoTest {
                         Arrays.copyOf(whole, trial % 10 == 0 ? 1 + random.nextInt(whole.length + 9) : whole.length);
                 bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
 
-                List<String> expected =
-                        outcome(mine.fork(), true, target -> StandaloneMerge.joinStored(target, decodeAsLoadDoes(kind, bytes)));
+                List<String> expected = outcome(
+                        mine.fork(), true, target -> StandaloneMerge.joinStored(target, decodeAsLoadDoes(kind, bytes)));
                 List<String> actual = outcome(mine.fork(), true, target -> CODEC.mergeInto(target, bytes));
 
                 String place = "seed " + seed + ", trial " + trial;

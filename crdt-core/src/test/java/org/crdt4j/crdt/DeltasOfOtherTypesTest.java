@@ -56,7 +56,9 @@ final class DeltasOfOtherTypesTest {
     private static void assertRefuses(CausalCrdt<?, ?> object, Causal<?> delta) {
         Causal<?> before = object.state();
         String message = assertThrows(
-                        IncompatibleTypeException.class, () -> StandaloneMerge.join(object, delta), object + " and " + delta)
+                        IncompatibleTypeException.class,
+                        () -> StandaloneMerge.join(object, delta),
+                        object + " and " + delta)
                 .getMessage();
         assertTrue(message.contains(object.getClass().getSimpleName()), message);
         assertEquals(before, object.state());

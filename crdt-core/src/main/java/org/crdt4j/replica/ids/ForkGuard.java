@@ -21,8 +21,8 @@ import org.crdt4j.replica.message.VersionMark;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.Openings;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.sync.ReplicaIdGuard;
 import org.crdt4j.replica.sync.Reactions;
+import org.crdt4j.replica.sync.ReplicaIdGuard;
 import org.crdt4j.replica.sync.Replies;
 import org.jspecify.annotations.Nullable;
 

@@ -700,7 +700,10 @@ public final class Handover implements Upkeep {
         return last > 0
                 && state.received().contiguous(replicaId) == last
                 && state.received().max(replicaId) == last
-                && turns.stream().filter(turn -> turn.replicaId.equals(replicaId)).count() == 1
+                && turns.stream()
+                                .filter(turn -> turn.replicaId.equals(replicaId))
+                                .count()
+                        == 1
                 && notes().areLoansKnown(replicaId, state.received())
                 && !isAnyOperationPending();
     }

@@ -68,8 +68,9 @@ public final class MemberReplicaIds {
     public ReplicaId receiverFor(ReplicaId member) {
         ReplicaId replicaId = adopted.getOrDefault(member, member);
         ReplicaId latest = renewed.stream()
-                .filter(each ->
-                        isUpTo(replicaId, each) && runs(member) && holderOf(each).equals(member))
+                .filter(each -> isUpTo(replicaId, each)
+                        && runs(member)
+                        && holderOf(each).equals(member))
                 .max(Comparator.naturalOrder())
                 .orElse(replicaId);
         /* A member that returns after its retirement takes the next incarnation, and may have made no event since. */

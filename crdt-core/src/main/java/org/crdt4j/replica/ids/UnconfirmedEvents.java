@@ -354,7 +354,8 @@ public final class UnconfirmedEvents {
 
     private DuplicateReplicaException stuck(long first, String object) {
         obstacle = "the storage of replica " + state.id() + " is an earlier state: peers know other events from "
-                + first + " on. Its changes of " + object + " since it was restored cannot be moved to a new replica ID."
+                + first + " on. Its changes of " + object
+                + " since it was restored cannot be moved to a new replica ID."
                 + " Read what it has written, start it with an empty storage, and write that again";
         state.counters().add(Metric.DIVERGENCES);
         LOGGER.log(Level.ERROR, "{0}", obstacle);

@@ -105,7 +105,8 @@ final class Watchdog implements AutoCloseable {
                 isUp = true;
                 LOGGER.log(
                         Level.WARNING,
-                        "a thread of the web server on port " + port + " had ended, as it can after an OutOfMemoryError."
+                        "a thread of the web server on port " + port
+                                + " had ended, as it can after an OutOfMemoryError."
                                 + " The server listens again, and its clients reconnect");
             }
         } catch (Throwable thrown) { // the next round tries again

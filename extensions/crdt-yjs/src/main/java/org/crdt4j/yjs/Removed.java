@@ -99,6 +99,8 @@ record Removed(
         while (left != null && left.deleted && !transaction.hasTaken(left)) {
             left = left.left;
         }
-        return left == null || item.key != null ? null : new RestoredElements.Part(left.client, left.end() - 1, left.end());
+        return left == null || item.key != null
+                ? null
+                : new RestoredElements.Part(left.client, left.end() - 1, left.end());
     }
 }

@@ -28,7 +28,8 @@ final class Reversal {
         Set<Item> types = new LinkedHashSet<>();
         step.inserted().forEach((client, ranges) -> {
             for (int r = 0; r < ranges.size(); r++) {
-                copies.follow(new RestoredElements.Part(client, ranges.clock(r), ranges.end(r)), part -> delete(part, types));
+                copies.follow(
+                        new RestoredElements.Part(client, ranges.clock(r), ranges.end(r)), part -> delete(part, types));
             }
         });
         types.forEach(type -> deleteIfEmpty(type, types));

@@ -329,7 +329,8 @@ public final class Unconfirmed {
     /* The fold has an author only if one user has made all its events. */
     private void fold() {
         ReplicaId replicaId = replica.id();
-        List<byte[]> messages = ReplicaClasses.uncheckedDeltasSince(replica, versionInLog(replicaId, replica.version()));
+        List<byte[]> messages =
+                ReplicaClasses.uncheckedDeltasSince(replica, versionInLog(replicaId, replica.version()));
         long lastEvent = replica.version().get(replicaId);
         beforeWriter.run();
         synchronized (this) {

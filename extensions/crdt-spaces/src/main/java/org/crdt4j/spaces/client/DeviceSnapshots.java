@@ -4,8 +4,8 @@ package org.crdt4j.spaces.client;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.log.LogRead;
-import org.crdt4j.spaces.snapshot.TemporaryReplicas;
 import org.crdt4j.spaces.snapshot.SnapshotSource;
+import org.crdt4j.spaces.snapshot.TemporaryReplicas;
 import org.jspecify.annotations.Nullable;
 
 /**

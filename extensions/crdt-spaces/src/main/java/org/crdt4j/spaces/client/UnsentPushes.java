@@ -30,7 +30,8 @@ final class UnsentPushes {
     private final LogRead whole;
     private final UnsentQueue.Parts parts;
 
-    private UnsentPushes(TemporaryReplicas copies, String space, LogRead whole, UnsentQueue.Parts parts, CausalContext returned) {
+    private UnsentPushes(
+            TemporaryReplicas copies, String space, LogRead whole, UnsentQueue.Parts parts, CausalContext returned) {
         this.returned = returned;
         this.copies = copies;
         this.space = space;

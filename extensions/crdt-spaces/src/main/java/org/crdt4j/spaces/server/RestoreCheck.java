@@ -131,6 +131,7 @@ record RestoreCheck(Hub hub, Watch watch, LoadedSpace loaded) {
 
     private Exchange.Decline afterNewLease() {
         hub.spaces.verifyLease(loaded);
-        return Exchange.Decline.later(Kind.SERVER_CANNOT_STORE, "the server is taking a new replica ID after a restore");
+        return Exchange.Decline.later(
+                Kind.SERVER_CANNOT_STORE, "the server is taking a new replica ID after a restore");
     }
 }

@@ -15,7 +15,10 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.ObjectChange;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.RoutedObjects;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.parts.ObjectSource;
 import org.crdt4j.spaces.replica.upload.Review;
@@ -159,5 +162,31 @@ public final class UploadReview {
                         "the space of an upload can be read only until the rule returns: copy the values that you need");
             }
         }
+    }
+
+    /** Gives the usual handles for reading objects that belong to no replica. Thread-safe. */
+    private static final class ReadOnlyObjects extends RoutedObjects {
+
+        /** Creates a view whose queries hold a monitor, since even reading may change the caches of an object. */
+        ReadOnlyObjects(ObjectSource source, Object monitor) {
+            super(source, monitor);
+        }
+
+        private static UnsupportedOperationException readOnly() {
+            return new UnsupportedOperationException("these objects can only be read by their handles");
+        }
+
+        @Override
+        protected <R> R with(String object, Function<? super Replica, ? extends R> use) {
+            throw readOnly();
+        }
+
+        @Override
+        protected Subscription keepOpen(String object) {
+            throw readOnly();
+        }
+
+        @Override
+        protected void checkTogether(String object, String other) {}
     }
 }

@@ -52,7 +52,8 @@ public final class InitialEvents {
         if (draft.operations().isEmpty()) {
             return Optional.of(push(replicaId, 1, draft, state));
         }
-        byte[] renamed = new ReplicaIdChange(codec, origin -> ReplicaIdChange.moved(origin, InitialIds.SHARED, replicaId))
+        byte[] renamed = new ReplicaIdChange(
+                        codec, origin -> ReplicaIdChange.moved(origin, InitialIds.SHARED, replicaId))
                 .apply(draft.type().format(), state);
         return Optional.of(push(replicaId, draft.clock().contiguous(InitialIds.SHARED), draft, renamed));
     }

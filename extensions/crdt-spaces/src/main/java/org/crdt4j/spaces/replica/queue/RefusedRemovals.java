@@ -4,9 +4,9 @@ package org.crdt4j.spaces.replica.queue;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DeviceEdit;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
-import org.crdt4j.causality.DeviceEdit;
 
 /**
  * What the edits of one object that are set aside or dropped had removed. That content comes back, but the user has made the later edits without
