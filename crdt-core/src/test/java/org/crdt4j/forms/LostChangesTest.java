@@ -137,7 +137,7 @@ class LostChangesTest {
             for (D joined : List.of(delta, plain.state())) {
                 Object before = handle.read(Crdt::value);
                 var refusal = assertThrows(IllegalStateException.class, () -> handle.update(it -> it.join(joined)));
-                assertTrue(refusal.getMessage().contains("addAll(plain.value())"), refusal.getMessage());
+                assertTrue(refusal.getMessage().contains("addAll(standalone.value())"), refusal.getMessage());
                 assertThrows(
                         IllegalStateException.class,
                         () -> replica.update(

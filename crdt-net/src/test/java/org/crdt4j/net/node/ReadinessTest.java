@@ -265,7 +265,7 @@ final class ReadinessTest {
             assertGetData(start("unsure", "unsure:7400", "unknown:7400"));
             assertTrue(log.await("unsure: bootstraps a new cluster", "unknown:7400"));
             assertTrue(log.await("rejected: bootstraps a new cluster", "down:7400", "firewall", "joinOnly()"));
-            assertEquals(2, log.with("founds").size(), log::toString);
+            assertEquals(2, log.with("bootstraps").size(), log::toString);
         }
     }
 

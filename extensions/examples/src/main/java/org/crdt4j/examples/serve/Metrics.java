@@ -92,7 +92,7 @@ record Metrics(
         add(out, "spaces_commits_total", "Commits with changes", stats.commits());
         add(out, "spaces_snapshots_total", "Stored snapshots", stats.snapshots());
         add(out, "spaces_failures_total", "Failed attempts of background work", stats.failures());
-        add(out, "spaces_fences_total", "Losses of the identity", stats.fences());
+        add(out, "spaces_fences_total", "Losses of the replica ID", stats.fences());
         add(out, "spaces_losses_total", "Times that unconfirmed changes were dropped", stats.losses());
     }
 

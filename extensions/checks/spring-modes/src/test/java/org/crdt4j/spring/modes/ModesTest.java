@@ -172,7 +172,7 @@ final class ModesTest {
     }
 
     private void writeAndShutDown(ShopProcess shop, Http http, String name) throws Exception {
-        assertFalse(shop.log().contains("starts without the data"), shop.log());
+        assertFalse(shop.log().contains("starts before its initial sync"), shop.log());
         ok(http.get("/actuator/health/readiness"));
         ok(http.post("/orders/" + name, ""));
         ok(http.post("/carts/" + name, ""));
