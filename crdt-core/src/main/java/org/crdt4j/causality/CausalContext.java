@@ -202,7 +202,6 @@ public final class CausalContext implements DotCover, Serializable {
      * Returns the dots of this context that are not in another one.
      *
      * @param other the dots to leave out
-     * @return the difference
      */
     public CausalContext minus(CausalContext other) {
         ReplicaId[] newOrigins = new ReplicaId[origins.length];

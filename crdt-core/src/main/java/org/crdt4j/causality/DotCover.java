@@ -33,15 +33,10 @@ public interface DotCover {
      *
      * @param origin the replica that created the event
      * @param counter the number of the event
-     * @return whether it is in this set
      */
     boolean covers(ReplicaId origin, long counter);
 
-    /**
-     * Returns whether a dot is covered.
-     *
-     * @return whether it is in this set
-     */
+    /** Returns whether a dot is covered. */
     default boolean covers(Dot dot) {
         return covers(dot.replica(), dot.counter());
     }

@@ -32,20 +32,12 @@ public final class JoinScope {
         this.owner = owner;
     }
 
-    /**
-     * Returns what the receiving side has seen.
-     *
-     * @return the cover
-     */
+    /** Returns what the receiving side has seen. */
     public DotCover mine() {
         return mine;
     }
 
-    /**
-     * Returns what the other side has seen.
-     *
-     * @return the cover
-     */
+    /** Returns what the other side has seen. */
     public DotCover theirs() {
         return theirs;
     }

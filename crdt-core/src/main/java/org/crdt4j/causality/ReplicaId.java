@@ -35,7 +35,6 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
      * Returns the first incarnation of an id.
      *
      * @param id the random part
-     * @return the replica ID
      */
     public static ReplicaId of(long id) {
         return new ReplicaId(id, 0);

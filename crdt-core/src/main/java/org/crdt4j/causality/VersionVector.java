@@ -67,7 +67,6 @@ public final class VersionVector implements DotCover, Serializable {
      * Parses the text that {@link #toText} returns.
      *
      * @param text the text; the empty text is the empty vector
-     * @return the vector
      * @throws CorruptDataException if the text has another form
      */
     @JsonCreator

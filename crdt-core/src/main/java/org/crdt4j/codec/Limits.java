@@ -38,7 +38,6 @@ public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int m
      * Returns these limits with another maximum size of messages.
      *
      * @param bytes the maximum size of a message
-     * @return the changed limits
      */
     public Limits withMaxMessageBytes(int bytes) {
         return new Limits(bytes, maxValueBytes, maxDepth, maxReplicas, maxItems);
@@ -48,7 +47,6 @@ public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int m
      * Returns these limits with another maximum size of values.
      *
      * @param bytes the maximum encoded size of an application value
-     * @return the changed limits
      */
     public Limits withMaxValueBytes(int bytes) {
         return new Limits(maxMessageBytes, bytes, maxDepth, maxReplicas, maxItems);
@@ -58,7 +56,6 @@ public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int m
      * Returns these limits with another maximum nesting depth.
      *
      * @param depth the maximum nesting depth of a value
-     * @return the changed limits
      */
     public Limits withMaxDepth(int depth) {
         return new Limits(maxMessageBytes, maxValueBytes, depth, maxReplicas, maxItems);
@@ -68,7 +65,6 @@ public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int m
      * Returns these limits with another maximum number of replicas.
      *
      * @param replicas the maximum number of replica IDs in a message
-     * @return the changed limits
      */
     public Limits withMaxReplicas(int replicas) {
         return new Limits(maxMessageBytes, maxValueBytes, maxDepth, replicas, maxItems);
@@ -78,7 +74,6 @@ public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int m
      * Returns these limits with another maximum number of items.
      *
      * @param items the maximum total number of items in a message
-     * @return the changed limits
      */
     public Limits withMaxItems(int items) {
         return new Limits(maxMessageBytes, maxValueBytes, maxDepth, maxReplicas, items);

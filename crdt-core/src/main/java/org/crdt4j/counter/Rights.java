@@ -166,11 +166,7 @@ public final class Rights implements Delta<Rights>, RunningTotals<Rights>, Seria
         return number == null ? 0 : number;
     }
 
-    /**
-     * Returns the empty delta.
-     *
-     * @return the bottom
-     */
+    /** Returns the empty delta. */
     public static Rights none() {
         return NONE;
     }

@@ -44,7 +44,6 @@ public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, Value
      *
      * @param name its name in messages and files, the same at all replicas
      * @param lattice how values join
-     * @return the type descriptor
      */
     public static <V> CrdtType<LatticeVariable<V>, LatticeValue<V>, ValueChange<V>> type(
             String name, Lattice<V> lattice) {

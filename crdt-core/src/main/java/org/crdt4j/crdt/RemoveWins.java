@@ -39,11 +39,7 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
         Objects.requireNonNull(removes, "removes");
     }
 
-    /**
-     * Returns the store of an element that was neither added nor removed.
-     *
-     * @return the empty store
-     */
+    /** Returns the store of an element that was neither added nor removed. */
     public static RemoveWins nothing() {
         return NOTHING;
     }

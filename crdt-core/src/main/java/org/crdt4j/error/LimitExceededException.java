@@ -26,7 +26,6 @@ public final class LimitExceededException extends CrdtException {
      * Creates the exception for a time that is too far in the future.
      *
      * @param message what was refused and what to do about it
-     * @return the exception, to be thrown
      */
     public static LimitExceededException ofClocks(String message) {
         return new LimitExceededException(message, true);

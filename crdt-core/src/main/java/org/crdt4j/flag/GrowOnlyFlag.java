@@ -118,11 +118,7 @@ public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueCha
             }
         };
 
-        /**
-         * Returns whether this state is on.
-         *
-         * @return whether this is {@link #ON}
-         */
+        /** Returns whether this state is on. */
         public boolean isOn() {
             return this == ON;
         }

@@ -61,11 +61,7 @@ public final class KeyedSums<K> implements Delta<KeyedSums<K>>, Serializable {
         }
     }
 
-    /**
-     * Returns the empty state.
-     *
-     * @return the bottom
-     */
+    /** Returns the empty state. */
     @SuppressWarnings("unchecked")
     public static <K> KeyedSums<K> none() {
         return (KeyedSums<K>) (KeyedSums<?>) NONE;

@@ -50,11 +50,7 @@ public abstract sealed class OpSet<E, T extends Crdt<D, SetChange<E>> & Readable
         return new Causal<>(DotMap.empty(), observed.join(CausalContext.of(dot)));
     }
 
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @return whether it is present
-     */
+    /** Returns whether an element is in the set. */
     public boolean contains(Object element) {
         return kernel().contains(element);
     }

@@ -79,7 +79,6 @@ public final class PureLog<O> implements Delta<PureLog<O>>, Serializable {
      * Returns the empty state.
      *
      * @param <O> the operations
-     * @return the bottom
      */
     @SuppressWarnings("unchecked")
     public static <O> PureLog<O> none() {

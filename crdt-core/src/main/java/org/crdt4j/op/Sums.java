@@ -113,11 +113,7 @@ public final class Sums implements Delta<Sums>, Serializable {
         }
     }
 
-    /**
-     * Returns the empty state.
-     *
-     * @return the bottom
-     */
+    /** Returns the empty state. */
     public static Sums none() {
         return NONE;
     }

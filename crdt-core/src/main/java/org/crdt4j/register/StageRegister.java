@@ -60,7 +60,6 @@ public final class StageRegister extends LatticeCrdt<LatticeValue<String>, Value
      *
      * @param name the name of the things that move through the stages, for instance {@code payment}; the same at all replicas
      * @param stages the stages, the same at all replicas; a replica refuses stages that it does not know
-     * @return the type descriptor
      */
     public static CrdtType<StageRegister, LatticeValue<String>, ValueChange<String>> of(String name, Stages stages) {
         return named(UNNAMED + "(" + name + ")", stages);
@@ -92,11 +91,7 @@ public final class StageRegister extends LatticeCrdt<LatticeValue<String>, Value
         return Mergeable.super.merge(other);
     }
 
-    /**
-     * Returns the current stage.
-     *
-     * @return its name
-     */
+    /** Returns the current stage. */
     @Override
     public String value() {
         return state().value();

@@ -15,7 +15,6 @@ public abstract sealed class CounterHandle extends Handle<Long, ValueChange<BigI
     /**
      * Returns the value.
      *
-     * @return the value now
      * @throws ArithmeticException if it does not fit into a {@code long}; then use {@link #bigValue}
      */
     public final long value() {

@@ -47,11 +47,7 @@ public record Divergence(ReplicaId peer, VersionVector version, List<Difference>
         }
     }
 
-    /**
-     * Returns a readable description on several lines; its form may change.
-     *
-     * @return the text
-     */
+    /** Returns a readable description on several lines; its form may change. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("replica " + peer + " differs at version " + version);

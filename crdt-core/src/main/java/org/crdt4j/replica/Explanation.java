@@ -70,11 +70,7 @@ public record Explanation(
         return origins.stream().mapToLong(Origin::dots).sum();
     }
 
-    /**
-     * Returns a readable description on several lines, with control characters escaped; its form may change.
-     *
-     * @return the text
-     */
+    /** Returns a readable description on several lines, with control characters escaped; its form may change. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(PrintableText.escape(name) + ", " + type + ": " + counted(bytes, "byte")

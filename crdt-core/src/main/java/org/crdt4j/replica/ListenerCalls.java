@@ -44,11 +44,7 @@ public final class ListenerCalls {
         return calls.forPeersBy(Objects.requireNonNull(executor, "executor"));
     }
 
-    /**
-     * Returns the number of queued calls of listeners and push sinks. If it stays high, a listener is slow or blocked.
-     *
-     * @return the current number
-     */
+    /** Returns the number of queued calls of listeners and push sinks. If it stays high, a listener is slow or blocked. */
     public int waiting() {
         return calls.waiting();
     }

@@ -38,7 +38,6 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
      * Returns the value of a key, or a default. Nothing is written, so the default cannot replace a value of another replica.
      *
      * @param otherwise the result if the key is absent
-     * @return the current value, or the default
      */
     public final V getOrDefault(Object key, V otherwise) {
         V value = view().get(Objects.requireNonNull(key, "key"));
@@ -55,11 +54,7 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
         return current();
     }
 
-    /**
-     * Returns whether the map is empty.
-     *
-     * @return whether it has no elements
-     */
+    /** Returns whether the map is empty. */
     public final boolean isEmpty() {
         return view().isEmpty();
     }

@@ -27,11 +27,7 @@ public abstract sealed class SketchHandle<T extends Sketch> extends Handle<Long,
         return object;
     }
 
-    /**
-     * Returns the estimated number of different elements that were added, at all replicas.
-     *
-     * @return the estimate now
-     */
+    /** Returns the estimated number of different elements that were added, at all replicas. */
     public final long estimate() {
         return current();
     }

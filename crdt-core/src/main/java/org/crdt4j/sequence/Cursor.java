@@ -65,7 +65,6 @@ public final class Cursor {
     /**
      * Parses the result of {@link #toString}.
      *
-     * @return the cursor
      * @throws CorruptDataException if the string is not a cursor
      */
     public static Cursor parse(String text) {

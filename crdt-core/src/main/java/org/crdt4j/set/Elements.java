@@ -71,7 +71,6 @@ public final class Elements<E> implements Delta<Elements<E>>, Reissuable.SelfCon
      * Returns a set of several elements.
      *
      * @param elements the elements; copied
-     * @return the set of them
      */
     public static <E> Elements<E> copyOf(Collection<? extends E> elements) {
         elements.forEach(element -> Objects.requireNonNull(element, "element"));

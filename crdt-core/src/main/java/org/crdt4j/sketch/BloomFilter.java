@@ -73,7 +73,6 @@ public final class BloomFilter extends Sketch implements Mergeable<BloomFilter>,
      * @param expectedInsertions the expected number of different elements, from 1; limited by the maximum size of 2^28 bits, which is 28
      * million elements at 1 %
      * @param falsePositiveRate the proportion of other elements that are then found too, from 0.000000001 to 0.5
-     * @return the type descriptor
      */
     public static LatticeType<BloomFilter, Marks, ValueChange<Long>> type(
             long expectedInsertions, double falsePositiveRate) {

@@ -68,11 +68,7 @@ public final class DistinctCount extends Sketch implements Mergeable<DistinctCou
         this(shapeFor(precision));
     }
 
-    /**
-     * Returns the type with a precision of 12: 4 KiB, and a standard error of 1.2 %.
-     *
-     * @return the type descriptor
-     */
+    /** Returns the type with a precision of 12: 4 KiB, and a standard error of 1.2 %. */
     public static LatticeType<DistinctCount, Marks, ValueChange<Long>> type() {
         return type(DEFAULT_PRECISION);
     }
@@ -81,7 +77,6 @@ public final class DistinctCount extends Sketch implements Mergeable<DistinctCou
      * Returns a type. Counts of different precision have different types and cannot be joined.
      *
      * @param precision from 4 to 18; each additional unit halves the square of the error and doubles the memory
-     * @return the type descriptor
      */
     public static LatticeType<DistinctCount, Marks, ValueChange<Long>> type(int precision) {
         return type(shapeFor(precision));

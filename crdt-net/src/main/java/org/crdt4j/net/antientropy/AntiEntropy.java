@@ -414,11 +414,7 @@ public final class AntiEntropy {
         peer.askedAt = now;
     }
 
-    /**
-     * Returns when the next digest is due.
-     *
-     * @return the time
-     */
+    /** Returns when the next digest is due. */
     public long deadline() {
         return Math.min(dueAt, sourceDueAt);
     }

@@ -448,11 +448,7 @@ public final class Dissemination {
         peer.haves.clear();
     }
 
-    /**
-     * Returns when {@link #tick} is due next.
-     *
-     * @return the time
-     */
+    /** Returns when {@link #tick} is due next. */
     public long deadline() {
         return Math.min(Math.min(haveAt, followUps.deadline()), missing.deadline());
     }
@@ -475,11 +471,7 @@ public final class Dissemination {
         return grafts;
     }
 
-    /**
-     * Returns how many peers get announcements instead of pushes.
-     *
-     * @return the current number
-     */
+    /** Returns how many peers get announcements instead of pushes. */
     public int lazyPeers() {
         return tree.lazyPeers();
     }

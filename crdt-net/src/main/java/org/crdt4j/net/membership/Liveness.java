@@ -124,11 +124,7 @@ public final class Liveness {
         return now - born;
     }
 
-    /**
-     * Returns when the last message of the peer arrived.
-     *
-     * @return the time
-     */
+    /** Returns when the last message of the peer arrived. */
     public long lastHeard() {
         return lastHeard;
     }
@@ -160,7 +156,6 @@ public final class Liveness {
      * Returns when the next {@linkplain #check check} is due, unless a message arrives before.
      *
      * @param links how many links the node has
-     * @return the time
      */
     public long deadline(int links) {
         return established ? Math.min(lastHeard + patience.silence(), nextPing(links)) : born + patience.handshake();

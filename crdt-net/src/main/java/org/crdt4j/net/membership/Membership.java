@@ -363,11 +363,7 @@ public final class Membership {
         }
     }
 
-    /**
-     * Returns when {@link #tick} is due next.
-     *
-     * @return the time
-     */
+    /** Returns when {@link #tick} is due next. */
     public long deadline() {
         if (left) {
             return Long.MAX_VALUE;

@@ -91,11 +91,7 @@ public final class PartialView {
         return true;
     }
 
-    /**
-     * Returns when the next check is due.
-     *
-     * @return the time
-     */
+    /** Returns when the next check is due. */
     public long deadline() {
         return partial ? dueAt : Long.MAX_VALUE;
     }

@@ -130,11 +130,7 @@ public final class Roster<L> {
         return entries.values().stream().map(Entry::link).toList();
     }
 
-    /**
-     * Returns how many peers have a link.
-     *
-     * @return the number
-     */
+    /** Returns how many peers have a link. */
     public int size() {
         return entries.size();
     }

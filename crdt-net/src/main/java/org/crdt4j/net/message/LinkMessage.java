@@ -231,11 +231,7 @@ public sealed interface LinkMessage {
             this.body = body;
         }
 
-        /**
-         * Returns the packed pushes, not a copy.
-         *
-         * @return the bytes
-         */
+        /** Returns the packed pushes, not a copy. */
         public byte[] body() {
             return body;
         }
@@ -279,11 +275,7 @@ public sealed interface LinkMessage {
             return step;
         }
 
-        /**
-         * Returns the content, not a copy.
-         *
-         * @return the bytes
-         */
+        /** Returns the content, not a copy. */
         public byte[] body() {
             return body;
         }

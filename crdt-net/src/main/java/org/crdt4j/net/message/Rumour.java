@@ -43,7 +43,6 @@ public record Rumour(
      * Returns a copy with another state.
      *
      * @param newState the state, not {@link MemberState#SUSPECT}
-     * @return the rumour
      */
     public Rumour as(MemberState newState) {
         return new Rumour(replica, name, address, incarnation, newState, null);
@@ -53,17 +52,12 @@ public record Rumour(
      * Returns a copy as a suspicion.
      *
      * @param newAccuser the node that suspects the member
-     * @return the rumour
      */
     public Rumour suspectedBy(ReplicaId newAccuser) {
         return new Rumour(replica, name, address, incarnation, MemberState.SUSPECT, newAccuser);
     }
 
-    /**
-     * Returns a copy with another address.
-     *
-     * @return the rumour
-     */
+    /** Returns a copy with another address. */
     public Rumour at(String newAddress) {
         return new Rumour(replica, name, newAddress, incarnation, state, accuser);
     }

@@ -81,7 +81,6 @@ public record NodeLimits(
      * Returns a copy with another size of messages, and room for two incomplete ones of that size.
      *
      * @param newMessageBytes the most bytes of one message between replicas
-     * @return the limits
      */
     public NodeLimits withMessageBytes(int newMessageBytes) {
         return new NodeLimits(
@@ -144,7 +143,6 @@ public record NodeLimits(
      *
      * @param newBurst how many connections one source may open at once
      * @param newPerSecond how many per second after that
-     * @return the limits
      */
     public NodeLimits withAcceptRate(int newBurst, int newPerSecond) {
         return new NodeLimits(

@@ -36,11 +36,7 @@ public record NodeStats(
         rejectedBy = Map.copyOf(rejectedBy);
     }
 
-    /**
-     * Returns how often this node refused for one reason.
-     *
-     * @return the number
-     */
+    /** Returns how often this node refused for one reason. */
     public long rejects(RejectReason reason) {
         return rejects.getOrDefault(reason, 0L);
     }

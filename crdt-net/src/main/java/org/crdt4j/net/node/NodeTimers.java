@@ -66,7 +66,6 @@ public record NodeTimers(
      * Returns a copy with another timeout for the handshake.
      *
      * @param newHandshake how long the handshake may take
-     * @return the timers
      */
     public NodeTimers withHandshake(Duration newHandshake) {
         return new NodeTimers(connect, newHandshake, ping, silence, write, close, quarantine, probe, forget);
@@ -77,7 +76,6 @@ public record NodeTimers(
      *
      * @param newPing the silence after which a peer is pinged
      * @param newSilence the silence after which its link is closed
-     * @return the timers
      */
     public NodeTimers withSilence(Duration newPing, Duration newSilence) {
         return new NodeTimers(connect, handshake, newPing, newSilence, write, close, quarantine, probe, forget);
@@ -87,7 +85,6 @@ public record NodeTimers(
      * Returns a copy with another timeout for peers that accept no bytes.
      *
      * @param newWrite how long a peer may accept none
-     * @return the timers
      */
     public NodeTimers withWrite(Duration newWrite) {
         return new NodeTimers(connect, handshake, ping, silence, newWrite, close, quarantine, probe, forget);
@@ -97,7 +94,6 @@ public record NodeTimers(
      * Returns a copy with another limit for stopping. It should be shorter than the time after which the process is killed.
      *
      * @param newClose the longest time that a node takes to hand its changes over and to say farewell
-     * @return the timers
      */
     public NodeTimers withClose(Duration newClose) {
         return new NodeTimers(connect, handshake, ping, silence, write, newClose, quarantine, probe, forget);
@@ -107,7 +103,6 @@ public record NodeTimers(
      * Returns a copy with another quarantine.
      *
      * @param newQuarantine how long a peer that has sent damaged bytes is refused
-     * @return the timers
      */
     public NodeTimers withQuarantine(Duration newQuarantine) {
         return new NodeTimers(connect, handshake, ping, silence, write, close, newQuarantine, probe, forget);
@@ -118,7 +113,6 @@ public record NodeTimers(
      *
      * @param newProbe the interval between two probes of members
      * @param newForget how long a member that is dead or has left is remembered
-     * @return the timers
      */
     public NodeTimers withProbe(Duration newProbe, Duration newForget) {
         return new NodeTimers(connect, handshake, ping, silence, write, close, quarantine, newProbe, newForget);

@@ -105,11 +105,7 @@ public final class SecretHandshake {
         throw new RefusedException(RejectReason.UNEXPECTED, handshake.step() + " at the wrong time");
     }
 
-    /**
-     * Returns whether both sides have proven that they know the same secret.
-     *
-     * @return true once they have
-     */
+    /** Returns whether both sides have proven that they know the same secret. */
     public boolean isDone() {
         return master != null;
     }

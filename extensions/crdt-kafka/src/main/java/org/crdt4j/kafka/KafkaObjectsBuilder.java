@@ -299,7 +299,6 @@ public final class KafkaObjectsBuilder {
     /**
      * Creates missing topics and starts the instance.
      *
-     * @return the objects
      * @throws KafkaObjectsException if no broker answers in time, a right is missing, the topics would lose data, or they were written
      *     with another {@link #together}; the message says what to do
      * @throws org.crdt4j.error.IncompatibleTypeException if the registered classes conflict with those of a version that has used the topics

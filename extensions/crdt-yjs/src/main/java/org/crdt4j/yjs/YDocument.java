@@ -92,7 +92,6 @@ public final class YDocument {
     /**
      * Returns a text.
      *
-     * @return the text of that name
      * @throws IllegalArgumentException if the name is used for another kind of shared type
      */
     public YText text(String name) {
@@ -102,7 +101,6 @@ public final class YDocument {
     /**
      * Returns an array.
      *
-     * @return the array of that name
      * @throws IllegalArgumentException if the name is used for another kind of shared type
      */
     public YArray array(String name) {
@@ -112,7 +110,6 @@ public final class YDocument {
     /**
      * Returns a map.
      *
-     * @return the map of that name
      * @throws IllegalArgumentException if the name is used for another kind of shared type
      */
     public YMap map(String name) {
@@ -122,7 +119,6 @@ public final class YDocument {
     /**
      * Returns a page as edited by ProseMirror, Tiptap and others: elements with attributes, which contain text.
      *
-     * @return the fragment of that name
      * @throws IllegalArgumentException if the name is used for another kind of shared type
      */
     public YXmlFragment xml(String name) {

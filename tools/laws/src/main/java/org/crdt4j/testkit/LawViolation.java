@@ -56,11 +56,7 @@ public final class LawViolation extends AssertionError {
         return placed;
     }
 
-    /**
-     * Returns the law that does not hold.
-     *
-     * @return its name
-     */
+    /** Returns the law that does not hold. */
     public String law() {
         return law;
     }

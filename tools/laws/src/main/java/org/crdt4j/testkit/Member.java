@@ -50,11 +50,7 @@ public final class Member<T extends Crdt<D, C>, D extends Delta<D>, C> {
         this.object = type.create(surroundings);
     }
 
-    /**
-     * Returns the index of the replica.
-     *
-     * @return its position
-     */
+    /** Returns the index of the replica. */
     public int index() {
         return index;
     }

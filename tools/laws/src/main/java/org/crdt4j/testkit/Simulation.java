@@ -89,8 +89,6 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     /**
      * Returns whether laws should read values after this step. Reading a value can create a snapshot, after which the object must copy data
      * that it would otherwise edit in place; so in half of the histories values are read rarely.
-     *
-     * @return whether to read values
      */
     public boolean isTimeToLook() {
         return steps % lookEvery == 0 || steps > schedule.steps().size();

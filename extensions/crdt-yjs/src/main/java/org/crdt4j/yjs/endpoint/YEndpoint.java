@@ -114,7 +114,6 @@ public final class YEndpoint<U> {
      * Returns how many browsers have a document open here.
      *
      * @param document its name
-     * @return their number
      */
     public int sessions(String document) {
         return rooms.sessions(document);

@@ -27,11 +27,7 @@ public record FrameFaults(long seed, double lost, double twice, double overtaken
         return part >= 0 && part <= 1;
     }
 
-    /**
-     * Returns the same shares with another seed.
-     *
-     * @return the faults
-     */
+    /** Returns the same shares with another seed. */
     public FrameFaults withSeed(long newSeed) {
         return new FrameFaults(newSeed, lost, twice, overtaken);
     }

@@ -34,7 +34,6 @@ public final class FutureTimes {
      *
      * @param notAfter the latest time that is normally accepted
      * @param decoding decodes the content, given the latest acceptable time
-     * @return the decoded content
      * @throws LimitExceededException if a time is too late
      */
     static <T extends Crdt<D, C>, D extends Delta<D>, C, R> R decode(
