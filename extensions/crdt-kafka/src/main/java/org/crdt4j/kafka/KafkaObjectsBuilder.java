@@ -162,7 +162,7 @@ public final class KafkaObjectsBuilder {
      * <p>By default it is a sixteenth of the maximum heap, and the heap that the shards take is limited too: to two thirds of the maximum, or
      * less if that would not leave 32 MiB. Shards with listeners may take a third more. This setting replaces both limits.
      * Use it if the application or another instance needs much of the heap. The heap of the arrays and beans that reads of records have
-     * kept counts against it too, and is freed first.
+     * kept counts against it too, and is freed first. With ZGC, or in a heap of 32 GB or more, a shard takes about a third more heap.
      *
      * @param most the size of their encoded states; on the heap they take 4 to 22 times as much, and more if the codec compresses
      */

@@ -81,10 +81,16 @@ public fun <T> Replica.watch(prefix: String = "", onUnreadable: (Exception) -> U
 /** Returns a flow of how this space of a client stands to the server. It may skip short-lived statuses. */
 public fun Space.statuses(): Flow<SyncStatus> = latest<SyncStatus>(::onClose) { listener -> sync().onStatus { listener(it) } }
 
-/** Like [statuses], with the kind of the reason, whether the space has ever been synchronised, and how much work is set aside. */
+/**
+ * Like [statuses], with the kind of the reason, whether the space has ever been synchronised, and how much work is set aside.
+ * A report does not count an edit whose block has not run yet.
+ */
 public fun Space.reports(): Flow<SyncReport> = latest<SyncReport>(::onClose) { listener -> sync().onReport { listener(it) } }
 
-/** Returns a flow of one report for all spaces of this client. It may skip short-lived reports. */
+/**
+ * Returns a flow of one report for all spaces of this client. It may skip short-lived reports.
+ * A report does not count an edit whose block has not run yet.
+ */
 public fun Spaces.reports(): Flow<SyncReport> = latest<SyncReport>(::onClose) { listener -> sync().onReport { listener(it) } }
 
 /**
