@@ -14,7 +14,7 @@ final class SharedBroker {
 
     static final LocalBroker BROKER = start();
 
-    private static final AtomicInteger NAMES = new AtomicInteger();
+    private static final AtomicInteger NAMES = new AtomicInteger(1_000);
 
     private SharedBroker() {}
 
@@ -39,7 +39,7 @@ final class SharedBroker {
         }
     }
 
-    /** A name that no other test has. */
+    /** A name that no other test has. All have the same length, so a test that looks for its name in logs finds no other. */
     static String name() {
         return "test" + NAMES.incrementAndGet();
     }
