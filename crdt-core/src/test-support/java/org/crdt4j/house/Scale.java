@@ -16,8 +16,19 @@ public final class Scale {
      * {@code -Dcrdt4j.seed}, there is only that seed.
      */
     public static long[] seeds(int count) {
+        return seeds(of(count), count);
+    }
+
+    /** Returns the seeds of a costly random test, which has only {@code quick} of them in a plain build and in the gate. */
+    public static long[] seeds(int quick, int count) {
         long first = Long.getLong("crdt4j.seed", Long.getLong("crdt4j.firstSeed", 0));
-        return LongStream.range(first, first + (isReplay() ? 1 : of(count))).toArray();
+        return LongStream.range(first, first + (isReplay() ? 1 : of(quick, count)))
+                .toArray();
+    }
+
+    /** Returns whether this is a full build or a longer run, in which tests take all their cases and their full sizes. */
+    public static boolean isFull() {
+        return SCALE >= 1;
     }
 
     /** Returns whether a single seed is repeated, so that a test cannot expect every kind of event to occur. */
@@ -28,6 +39,11 @@ public final class Scale {
     /** How often to repeat now what a full build repeats so often; at least once. */
     public static int of(int repetitions) {
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, Math.round(repetitions * SCALE)));
+    }
+
+    /** Returns {@code quick} in a plain build and in the gate, and otherwise the same as {@link #of(int)}. */
+    public static int of(int quick, int repetitions) {
+        return isFull() ? of(repetitions) : quick;
     }
 
     /** Returns the given number in the gate and in longer runs, and a fifth of it, rounded up, in a plain build. */

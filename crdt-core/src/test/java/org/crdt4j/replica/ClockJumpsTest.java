@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClockJumpsTest {
 
-    private static final int SCHEDULES = 200;
+    private static final int SCHEDULES = Scale.of(200);
     private static final int SITES = 3;
     private static final long DAY_MILLIS = 86_400_000;
 

@@ -32,7 +32,7 @@ final class CompactionChangesNothingTest {
     void anySchedule_showsTheSameValues() {
         long with = 0;
         long without = 0;
-        for (long seed = 0; seed < Scale.of(40); seed++) {
+        for (long seed = 0; seed < Scale.of(4, 40); seed++) {
             Schedule compacting = new Schedule(seed, true);
             Schedule plain = new Schedule(seed, false);
             for (int step = 0; step < STEPS; step++) {

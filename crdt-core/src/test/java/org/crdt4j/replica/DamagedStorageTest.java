@@ -17,6 +17,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
@@ -110,16 +111,17 @@ class DamagedStorageTest {
     @Tag("slow")
     void anyWrongBit_isRefusedOrMeansSomethingElse() {
         int[] refused = {0};
+        int step = Scale.isFull() ? 1 : 5;
         for (int part = -1; part < storage.records.size(); part++) {
             byte[] intact = part < 0 ? storage.snapshot : storage.records.get(part);
-            for (int bit = 0; bit < 8 * intact.length; bit++) {
+            for (int bit = 0; bit < 8 * intact.length; bit += step) {
                 SpoilableStorage spoilt = storage.copy();
                 byte[] bytes = part < 0 ? spoilt.snapshot : spoilt.records.get(part);
                 bytes[bit / 8] ^= (byte) (1 << (bit % 8));
                 openOrRefuse(spoilt, refused, "bit " + bit + " of part " + part);
             }
         }
-        assertTrue(refused[0] > 1_000, () -> "refused " + refused[0]);
+        assertTrue(refused[0] * step > 1_000, () -> "refused " + refused[0]);
     }
 
     /* The storage is read without a limit for messages, so only the bytes that it has may decide what is allocated. */

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpCounterMap;
 import org.crdt4j.op.OpGrowOnlySet;
@@ -55,7 +56,13 @@ class EqualHashCodesTest {
         return IntStream.range(from, to).mapToObj(EqualHashCodesTest::key).toList();
     }
 
+    /* Each kind takes about half a million comparisons of keys, so only a full build tries all. */
     static Stream<Write> writes() {
+        Set<String> few = Set.of("set", "map", "counterMap", "nested", "document", "OpRemoveWinsSet");
+        return allWrites().filter(kind -> Scale.isFull() || few.contains(kind.name));
+    }
+
+    private static Stream<Write> allWrites() {
         return Stream.of(
                 new Write("set", (to, key) -> to.set("x").add(key)),
                 new Write("removeWinsSet", (to, key) -> to.removeWinsSet("x").add(key)),

@@ -43,7 +43,7 @@ final class ExpiryLawTest {
 
     @Test
     void concurrentChanges_keepEachItemOnce() {
-        LongStream.of(Scale.seeds(40)).forEach(this::play);
+        LongStream.of(Scale.seeds(4, 40)).forEach(this::play);
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ final class TwinLawsTest {
         return TwinLaws.of(TwinWorkloads.all().get(workload));
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("all")
     void defaultUpkeep_changesNoValue(String workload) {

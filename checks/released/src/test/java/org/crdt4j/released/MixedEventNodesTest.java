@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ final class MixedEventNodesTest {
             "put", "put", "remove", "open", "confirm", "reject", "post", "reply", "edit", "erase", "deliver", "order",
             "order", "cancel");
     private static final int IDS_OF_AN_HOUR = 4;
+    private static final int BUSY_HOURS = Scale.isFull() ? 24 : 9;
 
     private final List<AnyEventNode> running = new ArrayList<>();
     private volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -76,9 +78,9 @@ final class MixedEventNodesTest {
                 new ArrayList<>(List.of(old, first, start(new EventNodeProgram(), "second", old, first)));
         Set<String> expected = new TreeSet<>();
         Set<String> actions = new TreeSet<>();
-        for (int hour = 0; hour < 30; hour++) {
+        for (int hour = 0; hour < BUSY_HOURS + 6; hour++) {
             now = now.plus(Duration.ofHours(1));
-            for (int count = 0; hour < 24 && count < 30; count++) {
+            for (int count = 0; hour < BUSY_HOURS && count < 30; count++) {
                 recordAtRandom(random, hour, alone, cluster);
             }
             Collections.shuffle(cluster, random);

@@ -26,7 +26,8 @@ final class RecordHistoriesTest {
     /** The name of this program in {@code differences.txt}. */
     static final String PROGRAM = "histories of records";
 
-    private static final int HISTORIES = Math.max(600, Scale.of(600));
+    private static final int HISTORIES = Scale.of(90, 600);
+    private static final int HISTORIES_FOR_ALL_CORRECTIONS = 600;
 
     private static final List<String> MODELS = List.of("customer", "album", "receipt", "shop", "shop", "shop");
 
@@ -37,7 +38,11 @@ final class RecordHistoriesTest {
     void histories_differOnlyInTheListedCorrections() throws IOException {
         AnyRecords released = ReleasedVersion.last().start(AnyRecords.class, RecordsHistoryProgram.class);
         Assertions.assertAll(IntStream.range(0, HISTORIES).mapToObj(seed -> () -> compare(released, seed)));
-        assertEquals(ListedDifferences.casesOf(PROGRAM), corrections);
+        Set<String> listed = ListedDifferences.casesOf(PROGRAM);
+        for (int seed = HISTORIES; seed < HISTORIES_FOR_ALL_CORRECTIONS && !corrections.containsAll(listed); seed++) {
+            compare(released, seed);
+        }
+        assertEquals(listed, corrections);
     }
 
     /* A history ends at its first difference, since the two versions may then store different changes. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class ClusterSimulationTest {
 
-    private static final long[] SEEDS = Scale.seeds(250);
+    private static final long[] SEEDS = Scale.seeds(25, 250);
     private static final long BROKEN_SCHEDULES = 600;
 
     @Test
@@ -80,11 +80,13 @@ final class ClusterSimulationTest {
     @Test
     @Tag("slow")
     void sameSeed_isTheSameStoryBitForBit() {
-        List<ClusterSchedule.Story> besideOthers = runInParallel(0, 1, 2, 3, 4);
-        for (int seed = 0; seed < 5; seed++) {
+        int seeds = Scale.isFull() ? 5 : 1;
+        List<ClusterSchedule.Story> besideOthers =
+                runInParallel(LongStream.rangeClosed(0, seeds).toArray());
+        for (int seed = 0; seed < seeds; seed++) {
             ClusterSchedule.Story story = run(seed);
             assertEquals(story, besideOthers.get(seed), "seed " + seed);
-            assertNotEquals(story.traceHash(), run(seed + 1).traceHash());
+            assertNotEquals(story.traceHash(), besideOthers.get(seed + 1).traceHash());
         }
     }
 

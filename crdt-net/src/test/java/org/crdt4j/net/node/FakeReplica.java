@@ -131,6 +131,10 @@ final class FakeReplica implements Participant {
         return new TreeSet<>(words);
     }
 
+    synchronized boolean has(String word) {
+        return words.contains(word);
+    }
+
     synchronized List<String> received() {
         return List.copyOf(received);
     }

@@ -21,6 +21,10 @@ import org.junit.jupiter.api.Test;
 /** Clusters too large for a full mesh, on virtual time. A failure names the seed. */
 @Tag("slow")
 final class LargeClusterTest {
+
+    /* A cluster is large from 34 nodes on. */
+    private static final int SIZE = Scale.isFull() ? 60 : 40;
+
     private static SimulatedCluster<FakeReplica> cluster(long seed, int count) {
         SimulatedCluster<FakeReplica> cluster = new SimulatedCluster<>(seed, FakeReplica::new);
         for (int port = 1; port <= count; port++) {
@@ -59,7 +63,7 @@ final class LargeClusterTest {
     }
 
     private static boolean allHave(SimulatedCluster<FakeReplica> cluster, String word) {
-        return nodes(cluster).stream().allMatch(node -> node.replica.words().contains(word));
+        return cluster.nodes().stream().allMatch(node -> !node.up || node.replica.has(word));
     }
 
     private static boolean allCount(SimulatedCluster<FakeReplica> cluster, int present) {
@@ -70,9 +74,9 @@ final class LargeClusterTest {
     @Test
     void largeCluster_hangsTogetherThoughNobodyHasManyLinks() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
-            var cluster = settled(seed, 60);
+            var cluster = settled(seed, SIZE);
             String story = "seed " + seed;
-            assertTrue(allCount(cluster, 59), story);
+            assertTrue(allCount(cluster, SIZE - 1), story);
             for (var node : nodes(cluster)) {
                 int links = node.engine.roster().size();
                 assertTrue(links >= 4 && links <= 25, () -> story + ": " + links + " links");
@@ -82,15 +86,15 @@ final class LargeClusterTest {
             long dials = cluster.dials;
             long frames = cluster.frames;
             cluster.run(Duration.ofSeconds(60));
-            assertTrue(cluster.dials - dials < 60 * 4, () -> story + ": dials, " + (cluster.dials - dials));
-            assertTrue(cluster.frames - frames < 60 * 60 * 7, () -> story + ": frames, " + (cluster.frames - frames));
+            assertTrue(cluster.dials - dials < SIZE * 4, () -> story + ": dials, " + (cluster.dials - dials));
+            assertTrue(cluster.frames - frames < SIZE * 60 * 7, () -> story + ": frames, " + (cluster.frames - frames));
         }
     }
 
     @Test
     void changes_takeATreeOnceItHasGrown() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
-            var cluster = settled(seed, 60);
+            var cluster = settled(seed, SIZE);
             String story = "seed " + seed;
             for (int i = 0; i < 20; i++) {
                 nodes(cluster).get(i).replica.add("warm-up-" + i);
@@ -99,12 +103,12 @@ final class LargeClusterTest {
             long pushes = cluster.pushes;
             for (int i = 0; i < 20; i++) {
                 String word = "w" + i;
-                nodes(cluster).get(3 * i).replica.add(word);
+                nodes(cluster).get(SIZE / 20 * i).replica.add(word);
                 assertTrue(cluster.runUntil(() -> allHave(cluster, word), Duration.ofSeconds(1)), story);
                 cluster.run(Duration.ofMillis(300));
             }
             double each = (cluster.pushes - pushes) / 20.0;
-            assertTrue(each < 1.5 * 59, () -> story + ": " + each + " pushes for 59 receivers");
+            assertTrue(each < 1.5 * (SIZE - 1), () -> story + ": " + each + " pushes among " + SIZE + " nodes");
         }
     }
 
@@ -169,7 +173,8 @@ final class LargeClusterTest {
     @Test
     void linkThatStandsStillInOneDirection_isReplacedOnce() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
-            var cluster = settled(seed, 60);
+            var cluster = settled(seed, SIZE);
+            int links = Scale.isFull() ? 12 : 4;
             int stuck = 0;
             for (var node : nodes(cluster)) {
                 var end = node.ends.values().stream()
@@ -181,7 +186,7 @@ final class LargeClusterTest {
                                                 .compareTo(node.replica.id())
                                         < 0)
                         .findFirst();
-                if (end.isPresent() && stuck < 12) {
+                if (end.isPresent() && stuck < links) {
                     stuck++;
                     Objects.requireNonNull(end.get().other).lastArrival = cluster.now + 6_000_000_000L;
                     int before = node.losses;
@@ -190,7 +195,7 @@ final class LargeClusterTest {
                     assertTrue(losses <= 4, "seed " + seed + ": " + losses + " links lost by one node");
                 }
             }
-            assertEquals(12, stuck, "seed " + seed);
+            assertEquals(links, stuck, "seed " + seed);
             assertEquals(0, suspicions(cluster), "seed " + seed);
         }
     }
@@ -230,7 +235,7 @@ final class LargeClusterTest {
 
     @Test
     void sidesOfAPartition_meetAgain() {
-        var cluster = settled(1, 60);
+        var cluster = settled(1, SIZE);
         cluster.nodes().subList(0, 20).forEach(node -> node.side = 1);
         cluster.run(Duration.ofSeconds(60));
         assertTrue(cluster.nodes().subList(0, 20).stream()
@@ -240,7 +245,7 @@ final class LargeClusterTest {
         cluster.nodes().forEach(node -> node.side = 0);
         assertTrue(cluster.runUntil(
                 () -> allHave(cluster, "one side") && allHave(cluster, "other side"), Duration.ofSeconds(10)));
-        assertTrue(cluster.runUntil(() -> allCount(cluster, 59), Duration.ofSeconds(30)));
+        assertTrue(cluster.runUntil(() -> allCount(cluster, SIZE - 1), Duration.ofSeconds(30)));
     }
 
     @Test

@@ -25,7 +25,7 @@ final class OrderlyStopSimulationTest {
     @ParameterizedTest
     @EnumSource
     void nodesThatStopInOrder_loseNothing(Deployment deployment) {
-        long[] seeds = Scale.seeds(deployment == Deployment.ABOVE_THE_MESH ? 8 : 40);
+        long[] seeds = deployment == Deployment.ABOVE_THE_MESH ? Scale.seeds(1, 8) : Scale.seeds(3, 40);
         List<String> failures = LongStream.of(seeds)
                 .mapToObj(seed -> failureOf(seed, deployment, true))
                 .flatMap(Optional::stream)

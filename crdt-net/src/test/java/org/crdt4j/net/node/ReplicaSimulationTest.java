@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real replicas and protocols on virtual time: loss, delay, partitions, new nodes. A failure names the seed. */
 final class ReplicaSimulationTest {
-    private static final long[] SEEDS = Scale.seeds(15);
+    private static final long[] SEEDS = Scale.seeds(2, 15);
 
     private static SimulatedCluster<Participant.Real> cluster(long seed) {
         return new SimulatedCluster<>(

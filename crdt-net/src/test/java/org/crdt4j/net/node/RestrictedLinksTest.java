@@ -49,7 +49,7 @@ final class RestrictedLinksTest {
 
     @Test
     void longFirstTransfer_isFetchedOnce() {
-        for (long seed = 0; seed < Scale.inGate(3); seed++) {
+        for (long seed = 0; seed < Scale.of(3); seed++) {
             var cluster = withReplicas(seed);
             var office = cluster.mesh(3).get(0);
             write(office, 600, 10_000);

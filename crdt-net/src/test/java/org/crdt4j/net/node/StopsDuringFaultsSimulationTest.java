@@ -29,7 +29,7 @@ final class StopsDuringFaultsSimulationTest {
     @Test
     void everyWrite_isHandedOver_orItsLossIsReported() {
         List<String> failures = new ArrayList<>();
-        for (long seed : Scale.seeds(50)) {
+        for (long seed : Scale.seeds(5, 50)) {
             Story story = new Story(seed);
             Set<String> lost = story.lostSilently();
             if (!lost.isEmpty()) {

@@ -21,6 +21,7 @@ import org.crdt4j.examples.fleet.Arrival;
 import org.crdt4j.examples.fleet.LocalSites;
 import org.crdt4j.examples.input.CsvInput;
 import org.crdt4j.examples.input.InputException;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,8 +100,9 @@ class RideTest {
 
     @Test
     @Tag("slow")
-    void everyFourthVehicle_equalsTheTruthAtEveryCentre() throws Exception {
-        positionsEqualTheTruth(vehicle -> vehicle.hashCode() % 4 == 0, 67);
+    void someVehicles_equalTheTruthAtEveryCentre() throws Exception {
+        int step = Scale.isFull() ? 4 : 16;
+        positionsEqualTheTruth(vehicle -> vehicle.hashCode() % step == 0, Scale.isFull() ? 67 : 26);
     }
 
     @Test
@@ -126,7 +128,6 @@ class RideTest {
     }
 
     @Test
-    @Tag("long")
     @Tag("long")
     void otherPositionsThanThoseOfTheTruth_fail() throws Exception {
         List<Arrival> some = RideCommand.recorded().subList(0, 300);

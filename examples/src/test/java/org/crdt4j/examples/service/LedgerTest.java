@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.logging.Logger;
 import javax.tools.ToolProvider;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +75,7 @@ final class LedgerTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void moneyAndBooksAreRight(boolean shipsEarly) {
-        check(FIRST_SEED, 3, shipsEarly);
+        check(FIRST_SEED, Scale.isFull() ? 3 : 1, shipsEarly);
     }
 
     @Tag("long")

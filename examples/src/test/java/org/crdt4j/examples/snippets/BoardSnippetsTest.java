@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.testkit.RecordLaws;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +28,14 @@ class BoardSnippetsTest {
     }
 
     @Test
+    void board_keepsTheLaws_inAFewCases() {
+        var laws = RecordLaws.of(Board.class)
+                .values(Card.class, "column", random -> random.nextBoolean() ? "open" : "done");
+        assertDoesNotThrow(() -> IntStream.range(0, 40).forEach(laws::check));
+    }
+
+    @Test
+    @Tag("long")
     void board_keepsTheLaws() {
         assertDoesNotThrow(BoardSnippetsTest::checkBoard);
     }

@@ -12,6 +12,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.op.PureLog;
 import org.crdt4j.op.PureOperationLog;
@@ -76,6 +77,6 @@ final class OwnOperationsTest {
     private static void prove(OpType<PureOperationLog<Wish, Set<String>>, Wish, PureLog<Wish>> wishes) {
         OperationLaws.ofPure(wishes, (random, list) -> new Wish(random.nextBoolean(), "t" + random.nextInt(3)))
                 .encodedBy(Codec.builder().register(Wish.class, 100).build())
-                .checkAll(1, 50);
+                .checkAll(1, Scale.of(10, 50));
     }
 }

@@ -24,6 +24,7 @@ final class ReadmeTest {
         var core = Replica.class.getProtectionDomain().getCodeSource().getLocation();
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         Path.of(core.toURI()).toString(),
                         "tutorial/Votes.java")

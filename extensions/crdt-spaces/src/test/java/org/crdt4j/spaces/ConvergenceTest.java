@@ -40,7 +40,7 @@ final class ConvergenceTest {
     void writesThatRaceWithUnloadingSnapshotsAndLostAnswers_areAllStoredOnce() {
         long seed = Long.getLong("seed", 40);
         System.out.println("seed " + seed);
-        int writes = Scale.of(1_500);
+        int writes = Scale.of(150, 1_500);
         List<Running> all = IntStream.range(0, 2)
                 .mapToObj(index ->
                         processes.start(builder -> builder.memory(150_000).unloadAfter(Duration.ofMillis(5))))

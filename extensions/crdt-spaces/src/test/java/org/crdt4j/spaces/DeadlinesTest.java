@@ -30,6 +30,7 @@ import org.crdt4j.faults.DeadlineScenarios;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -449,7 +450,7 @@ final class DeadlinesTest extends DeadlineScenarios {
     @Test
     void anyTwoSettings_deleteOnlyWhatTheyAgreeOn_andTheWriterStillDeletesTheRest() {
         List<String> objects = List.of("cart/1", "cart/saved/1", "draft 1;", "other");
-        for (int seed = 0; seed < 25; seed++) {
+        for (int seed = 0; seed < Scale.of(25); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Map<String, Integer> writer = randomDays(random);
             Map<String, Integer> visitor = randomDays(random);

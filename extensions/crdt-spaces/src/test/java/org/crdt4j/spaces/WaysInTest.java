@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicaObjects;
@@ -81,6 +83,15 @@ final class WaysInTest {
         return MutatorCall.all();
     }
 
+    /* The gate tries all mutators at a replica, and every fourth in a transaction and in a space. */
+    static List<MutatorCall> callsByScale() {
+        List<MutatorCall> all = calls();
+        return IntStream.range(0, all.size())
+                .filter(index -> Scale.isFull() || index % 4 == 0)
+                .mapToObj(all::get)
+                .toList();
+    }
+
     private static void forEachCase(MutatorCall call, Check check) {
         assertAll(Stream.of(WayIn.values())
                 .filter(way -> way.leadsTo(call))
@@ -96,7 +107,7 @@ final class WaysInTest {
     }
 
     @ParameterizedTest
-    @MethodSource("calls")
+    @MethodSource("callsByScale")
     void inATransaction(MutatorCall call) {
         forEachCase(call, each -> checkReplica(each, true));
     }
@@ -134,7 +145,7 @@ final class WaysInTest {
     }
 
     @ParameterizedTest
-    @MethodSource("calls")
+    @MethodSource("callsByScale")
     void inASpace(MutatorCall call) {
         MemoryStore store = new MemoryStore();
         try (Spaces writer = open("writer", store);

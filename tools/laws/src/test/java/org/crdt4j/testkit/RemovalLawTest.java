@@ -27,6 +27,7 @@ import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.document.OrElse;
 import org.crdt4j.document.PlainValues;
+import org.crdt4j.house.Scale;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.replica.Replica;
@@ -127,7 +128,7 @@ final class RemovalLawTest {
     }
 
     private static void forEachSeed(Class<? extends Record> type, ObjIntConsumer<Run<?>> history) {
-        for (int seed = 0; seed < 60 * Integer.getInteger("crdt4j.scale", 1); seed++) {
+        for (int seed = 0; seed < Scale.of(9, 60); seed++) {
             Run<?> run = new Run<>(type, new Random(new SplittableRandom(seed).nextLong()));
             try {
                 history.accept(run, seed);

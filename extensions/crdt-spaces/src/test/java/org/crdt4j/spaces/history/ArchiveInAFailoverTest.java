@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -36,7 +37,13 @@ final class ArchiveInAFailoverTest {
     static Stream<Arguments> logs() {
         return Stream.of("", "XY")
                 .flatMap(lost -> Stream.of("", "c", "cd", "cde")
-                        .flatMap(newer -> Stream.of(Arguments.of(lost, newer, 1), Arguments.of(lost, newer, LARGE))));
+                        .flatMap(newer -> sizes(lost, newer).map(bytes -> Arguments.of(lost, newer, bytes))));
+    }
+
+    /* Large changes take long. Short of a full build, they are only in the two logs that have the same length and differ. */
+    private static Stream<Integer> sizes(String lost, String newer) {
+        boolean isHardest = !lost.isEmpty() && lost.length() == newer.length();
+        return Scale.isFull() || isHardest ? Stream.of(1, LARGE) : Stream.of(1);
     }
 
     @ParameterizedTest

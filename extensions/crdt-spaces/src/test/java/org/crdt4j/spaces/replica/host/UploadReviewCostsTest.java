@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 final class UploadReviewCostsTest {
 
     private static final int UPLOADS = 201;
+    private static final int MANY = Scale.isFull() ? 100_000 : 10_000;
 
     @Test
     void entriesOfOneMap() {
@@ -47,9 +49,9 @@ final class UploadReviewCostsTest {
     }
 
     private static void assertFlat(ObjIntConsumer<ReplicaObjects> add, Function<ReplicaObjects, Object> query) {
-        long large = bytesOfAnUpload(100_000, add, query);
+        long large = bytesOfAnUpload(MANY, add, query);
         long small = bytesOfAnUpload(100, add, query);
-        assertTrue(large <= 1.5 * small, large + " bytes with 100,000 entries, and " + small + " with 100");
+        assertTrue(large <= 1.5 * small, large + " bytes with " + MANY + " entries, and " + small + " with 100");
     }
 
     /* returns the median of the bytes that the server allocates */
