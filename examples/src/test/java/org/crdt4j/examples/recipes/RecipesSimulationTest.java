@@ -20,6 +20,7 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.ReplicatedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,6 +110,7 @@ final class RecipesSimulationTest {
     }
 
     @Test
+    @Tag("long")
     void leaderboard_levelsOffInAYearOfDailyDeployments() {
         for (boolean hasStorage : List.of(false, true)) {
             Cluster<?> cluster = new Cluster<>(0, hasStorage, new LeaderboardJob(Duration.ofDays(7)));
