@@ -14,6 +14,8 @@ public final class Corrections {
             Map.entry("a change by path with another kind", OtherKinds::changeByPathIsRefused),
             Map.entry("a component that is stored as another kind", OtherKinds::readIsRefused),
             Map.entry("a write with the time of a seen one", TimeCorrections::writeReplacesOneOfItsTime),
+            Map.entry("the order of the children of a map", UnpromisedOrders::childrenAreVisitedInAnotherOrder),
+            Map.entry("the comparisons of the beans of a list", UnpromisedOrders::beansOfAListAreComparedInOtherPairs),
             Map.entry("the size of a kept operation", DescribedOperations::areLargerInASnapshot),
             Map.entry("the microseconds of an operation", TimeCorrections::operationHasMicroseconds));
 
