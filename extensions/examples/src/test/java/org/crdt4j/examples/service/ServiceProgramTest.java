@@ -40,7 +40,7 @@ final class ServiceProgramTest {
 
     @Test
     void theEventsOfThePage_giveItsLetters() throws Exception {
-        List<String> page = Files.readAllLines(Path.of("checkout.md"));
+        List<String> page = Files.readAllLines(Path.of("../../examples/checkout.md"));
         String events =
                 page.stream().filter(line -> line.startsWith("{\"type\"")).collect(Collectors.joining("\n"));
         Process add = start("add");
