@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.crdt4j.testing.Repository;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,24 +16,18 @@ import org.junit.jupiter.api.Test;
 /** An IDE gives a source folder to only one module. docs/internals/testing.md explains the exceptions. */
 @Tag("slow")
 final class SourceFoldersTest {
-    private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
     private static final Pattern SOURCE = Pattern.compile(
             "<(?:source|sourceDir|sourceDirectory|testSourceDirectory)>(?:\\$\\{project.basedir}/)?(.+?)<");
 
     @Test
     void modules_compileOnlyTheirOwnFolders() throws IOException {
         Set<String> foreign = new TreeSet<>();
-        try (Stream<Path> folders = Files.walk(REPOSITORY, 3)) {
-            for (Path module : folders.toList()) {
-                Path pom = module.resolve("pom.xml");
-                if (Files.isRegularFile(pom)) {
-                    SOURCE.matcher(Files.readString(pom))
-                            .results()
-                            .map(match -> match.group(1))
-                            .filter(folder -> !folder.startsWith("src/"))
-                            .forEach(folder -> foreign.add(module.getFileName() + ": " + folder));
-                }
-            }
+        for (Path module : Repository.modules()) {
+            SOURCE.matcher(Files.readString(module.resolve("pom.xml")))
+                    .results()
+                    .map(match -> match.group(1))
+                    .filter(folder -> !folder.startsWith("src/"))
+                    .forEach(folder -> foreign.add(module.getFileName() + ": " + folder));
         }
         Set<String> expected = new TreeSet<>(Set.of("crdt-core: ../tools/laws/src/main/java"));
         if (Repository.hasExtensions()) {

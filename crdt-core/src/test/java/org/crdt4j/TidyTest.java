@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.crdt4j.testing.Repository;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,8 @@ final class TidyTest {
     @Test
     void sources_areTidy() throws IOException {
         List<Path> sources = sources();
-        for (String folder : List.of("crdt-core", "extensions", "tools", "checks")) {
+        for (String folder :
+                List.of("crdt-core", "tools", Repository.hasExtensions() ? "extensions/checks" : "checks")) {
             assertTrue(sources.stream().anyMatch(source -> source.startsWith(REPOSITORY.resolve(folder))), folder);
         }
         List<String> complaints = new ArrayList<>();
@@ -96,16 +98,12 @@ final class TidyTest {
     }
 
     private static List<Path> sources() {
-        try (Stream<Path> modules = Files.walk(REPOSITORY, 2)) {
-            return modules.filter(TidyTest::isModule)
-                    .map(module -> module.resolve("src"))
-                    .filter(Files::isDirectory)
-                    .flatMap(TidyTest::javaFiles)
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Repository.modules().stream()
+                .map(module -> module.resolve("src"))
+                .filter(Files::isDirectory)
+                .flatMap(TidyTest::javaFiles)
+                .sorted()
+                .toList();
     }
 
     private static Stream<Path> javaFiles(Path root) {
