@@ -48,8 +48,8 @@ class HistoryBesideAReleaseTest {
 
                 assertSame(notUpgraded, today, document);
                 assertSame(notUpgraded, released, document);
-                /* That release knows no notes, so it shows the mark of a record as an empty field. */
-                String withoutMark = released.plain(document).replace("#copy:@written=[], ", "");
+                /* That release knows no notes, so it shows the mark of a record as a field, with its layout. */
+                String withoutMark = released.plain(document).replaceFirst("#copy:@written=\\[[^]]*], ", "");
                 assertEquals(withoutMark, today.plain(document), document);
                 String expected = notUpgraded.plain(document);
                 if (first != second && !expected.contains("active=")) {
