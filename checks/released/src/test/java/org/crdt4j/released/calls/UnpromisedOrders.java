@@ -25,8 +25,22 @@ final class UnpromisedOrders {
                         : sorted(it.was()).equals(sorted(it.is())));
     }
 
-    /** A write of a record compares other pairs of a list's beans, with the getters that the last release has called too. */
+    /** A write of a record compares other pairs of a list's beans. */
     static boolean beansOfAListAreComparedInOtherPairs(Difference it) {
+        return callsKnownGetters(it) || storesABeanThatWasTakenForAnother(it);
+    }
+
+    /* A lazy getter can make two beans equal. The last release then kept the old one, and today the record is the one that was written. */
+    private static boolean storesABeanThatWasTakenForAnother(Difference it) {
+        String[] callAndRecord = it.of(AnyCalls.CALL).split("; return (?=Job\\[)", 2);
+        return it.aspect().equals(AnyCalls.VALUES)
+                && it.has("lazy beans")
+                && callAndRecord.length == 2
+                && Difference.at(it.side(), it.is()).startsWith("[" + callAndRecord[1])
+                && !Difference.at(it.side(), it.was()).startsWith("[" + callAndRecord[1]);
+    }
+
+    private static boolean callsKnownGetters(Difference it) {
         Set<String> known = it.steps().stream()
                 .flatMap(step -> gettersIn(step.get(AnyCalls.GETTERS)))
                 .collect(Collectors.toSet());
