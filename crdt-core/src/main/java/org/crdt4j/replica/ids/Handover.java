@@ -47,7 +47,7 @@ public final class Handover implements Upkeep {
      * - A newcomer may leave while it is given the replica ID of its own heir. The owners then form a cycle, which belongs to the giver.
      * - The owner of an unused replica ID may take its rights in bounded counters. The next owner waits for those events too. Releases up to
      *   0.5.0 would not wait, so the element of such a replica ID has a suffix that makes them ignore it.
-     * - If an owner disappears without a handover, the member that retires it removes its elements. That gives nobody a replica ID, so it
+     * - If an owner disappears without a handover, the member that retires it removes its elements. That gives no member a replica ID, so it
      *   is safe if the owner was only cut off; the owner then adds the element of the replica ID that it uses again.
      *
      * An owner is named by its current replica ID, or by the one that it had before its first event, which no other replica ever uses. */
@@ -397,7 +397,7 @@ public final class Handover implements Upkeep {
                 || notes().users().containsKey(owner);
     }
 
-    /* without the element, nobody could tell which replica ID to retire when this replica is killed */
+    /* without the element, no peer could tell which replica ID to retire when this replica is killed */
     private void claimAgain() {
         ReplicaId own = state.id();
         if (own.equals(inherited)

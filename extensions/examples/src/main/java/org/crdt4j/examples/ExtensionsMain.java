@@ -24,7 +24,7 @@ public final class ExtensionsMain {
     private static final String SERVE = DOCUMENTS + """
           --port PORT       default: 1234
           --host HOST       address to listen on (default: 127.0.0.1); any other than loopback needs --access
-          --origins LIST    pages that may connect besides those on localhost, such as https://app.example.com, with commas
+          --origins LIST    pages that may connect in addition to those on localhost, such as https://app.example.com, with commas
           --access URL      ask your application who may open a document
           --secret-file FILE      has the secret that signs webhooks and opens the HTTP routes (default: the variable CRDT_SECRET)
           --first-content URL     ask your application for the content of a new document

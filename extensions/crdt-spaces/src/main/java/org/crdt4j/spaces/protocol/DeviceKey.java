@@ -4,7 +4,7 @@ package org.crdt4j.spaces.protocol;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * The secret of a client's store. Its replica IDs are hashes of it, so a server can tell that they are the client's own, and nobody without
+ * The secret of a client's store. Its replica IDs are hashes of it, so a server can tell that they are the client's own, and no other party without
  * the key can write under one of them or under that of a server. Immutable.
  */
 public final class DeviceKey {
