@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The documents are objects of two replicas. */
 final class ReusedNameInAReplicaTest extends ReusedNameCases {
@@ -38,9 +39,7 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        replicas.get(0)
-                .object("doc/" + NAME, ReplicatedYDocument.type())
-                .update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
+        HandleInternals.updateStored(replicas.get(0).object("doc/" + NAME, ReplicatedYDocument.type()), live -> ((OperationObject<?, ?, ?, ?>) live).delete());
         settle();
     }
 
@@ -93,11 +92,17 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction) {
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction, boolean isInAnUpdate) {
         byte[] copy = copyAfterTyping("secret");
-        Consumer<ReplicaObjects> erasing = objects ->
-                objects.object("doc/" + NAME, ReplicatedYDocument.type()).delete();
+        Consumer<ReplicaObjects> erasing = objects -> {
+            var handle = objects.object("doc/" + NAME, ReplicatedYDocument.type());
+            if (isInAnUpdate) {
+                handle.update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
+            } else {
+                handle.delete();
+            }
+        };
         if (isInATransaction) {
             replicas.get(0).update(erasing::accept);
         } else {
@@ -108,5 +113,15 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
         assertRefusedInBothOrders(copy);
         assertAdmitted(writingBeforeItConnects("new"));
         assertEquals("new", text());
+    }
+
+    @Test
+    void untypedUpdateWithoutADeletion_recordsNothing() {
+        copyAfterTyping("kept");
+
+        replicas.get(0).object("doc/" + NAME, ReplicatedYDocument.type()).update(_ -> {});
+
+        assertEquals(Set.of("doc/" + NAME), replicas.get(0).names());
+        assertEquals("kept", text());
     }
 }

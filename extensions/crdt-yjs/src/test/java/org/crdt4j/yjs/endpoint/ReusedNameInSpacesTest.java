@@ -11,6 +11,7 @@ import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -20,7 +21,7 @@ import org.crdt4j.yjs.deletion.DeletionRecord;
 import org.crdt4j.yjs.deletion.RecordsInStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The document is deleted within its space. */
 class ReusedNameInSpacesTest extends ReusedNameCases {
@@ -42,9 +43,7 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        first().space(SPACE)
-                .object("document", ReplicatedYDocument.type())
-                .update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
+        HandleInternals.updateStored(first().space(SPACE).object("document", ReplicatedYDocument.type()), live -> ((OperationObject<?, ?, ?, ?>) live).delete());
         settle();
     }
 
@@ -196,11 +195,17 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction) {
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction, boolean isInAnUpdate) {
         byte[] copy = copyAfterTyping("secret");
-        Consumer<ReplicaObjects> erasing = objects ->
-                objects.object("document", ReplicatedYDocument.type()).delete();
+        Consumer<ReplicaObjects> erasing = objects -> {
+            var handle = objects.object("document", ReplicatedYDocument.type());
+            if (isInAnUpdate) {
+                handle.update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
+            } else {
+                handle.delete();
+            }
+        };
         if (isInATransaction) {
             first().space(SPACE).update(erasing::accept);
         } else {
