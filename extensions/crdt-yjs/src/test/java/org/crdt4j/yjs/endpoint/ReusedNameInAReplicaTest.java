@@ -39,7 +39,9 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        HandleInternals.updateStored(replicas.get(0).object("doc/" + NAME, ReplicatedYDocument.type()), live -> ((OperationObject<?, ?, ?, ?>) live).delete());
+        HandleInternals.updateStored(
+                replicas.get(0).object("doc/" + NAME, ReplicatedYDocument.type()),
+                live -> ((OperationObject<?, ?, ?, ?>) live).delete());
         settle();
     }
 

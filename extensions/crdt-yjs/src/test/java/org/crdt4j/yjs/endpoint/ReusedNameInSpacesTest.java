@@ -43,7 +43,9 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        HandleInternals.updateStored(first().space(SPACE).object("document", ReplicatedYDocument.type()), live -> ((OperationObject<?, ?, ?, ?>) live).delete());
+        HandleInternals.updateStored(
+                first().space(SPACE).object("document", ReplicatedYDocument.type()),
+                live -> ((OperationObject<?, ?, ?, ?>) live).delete());
         settle();
     }
 
