@@ -76,5 +76,5 @@ sealed interface Phase {
     record Refused(SyncReason reason) implements Phase {}
 
     /** Nothing is asked for a while. */
-    record Paused(SyncReason reason) implements Phase {}
+    record Paused() implements Phase {}
 }

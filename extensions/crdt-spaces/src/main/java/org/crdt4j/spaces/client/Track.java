@@ -107,6 +107,10 @@ final class Track {
     @Nullable
     SyncReason refusalOfWork;
 
+    /** Why the space was last paused. The status shows it until the server has answered the next attempt, which may fail too. */
+    @Nullable
+    SyncReason pausedFor;
+
     int failures;
     boolean wasTooEarly;
 
@@ -252,7 +256,6 @@ final class Track {
             boolean hasLateEdits = editsSetAside != NO_EDIT && editsSetAside != edits.get();
             boolean isUnsent = hasUnsent() || isUploading() || awaitsAccess || hasLateEdits || whyHeldBack != null;
             SyncReason refusal = refusal();
-            SyncReason pause = phase instanceof Phase.Paused paused ? paused.reason() : null;
             SyncReason refused = refusal == null && isUnsent ? retries.retried : refusal;
             refused = refused == null && awaitsAccess ? refusalOfWork : refused;
             refused = refused == null ? whyHeldBack : refused;
@@ -261,9 +264,9 @@ final class Track {
             if (isDenied) {
                 state = State.DENIED;
                 reason = Reasons.NO_ACCESS;
-            } else if (offline != null || pause != null) {
+            } else if (offline != null || pausedFor != null) {
                 state = State.OFFLINE;
-                reason = offline != null ? offline : pause;
+                reason = offline != null ? offline : pausedFor;
             } else if (refused != null) {
                 state = State.REFUSED;
                 reason = refused;
@@ -362,7 +365,8 @@ final class Track {
     /** Gives up the present upload, and asks nothing until it is {@linkplain #resume resumed}. */
     void pause(SyncReason reason) {
         dropUpload();
-        phase = new Phase.Paused(reason);
+        phase = new Phase.Paused();
+        pausedFor = reason;
         isOutdated = true;
     }
 
@@ -376,6 +380,7 @@ final class Track {
         liftRefusal();
         server = null;
         refusalOfWork = null;
+        pausedFor = null;
         retries.retried = null;
         wasTooEarly = false;
         dividesState = false;

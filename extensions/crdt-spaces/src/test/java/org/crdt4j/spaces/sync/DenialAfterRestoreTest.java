@@ -19,6 +19,7 @@ import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
+import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
@@ -105,6 +106,28 @@ final class DenialAfterRestoreTest {
         connectWithoutAccess(devices.server(backup));
 
         assertKeeps("monday");
+    }
+
+    @Test
+    void theStatusKeepsItsReasonWhileTheDeviceAsksAgain() {
+        connectWithoutAccess(devices.server(loseTuesday()));
+        assertKeeps("monday", "tuesday");
+        SpaceSync sync = ann.space("s").sync();
+        SyncStatus before = sync.status();
+        CompletableFuture<SyncStatus> whileAsking = new CompletableFuture<>();
+        ann.cable().cutAt(frame -> {
+            if (frame instanceof Frame.Sync) {
+                whileAsking.complete(sync.status());
+            }
+            return false;
+        });
+
+        until(() -> {
+            ann.cable().fire(delay -> delay.toSeconds() < 15);
+            return whileAsking.isDone();
+        });
+
+        assertEquals(before, done(whileAsking));
     }
 
     @Test
