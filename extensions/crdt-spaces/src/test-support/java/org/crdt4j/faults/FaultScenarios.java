@@ -393,12 +393,16 @@ public abstract class FaultScenarios {
         addStored(ann, "milk");
         addStored(bob, "milk");
         deaf().space("ann").delete();
-        Line.Held first = one.line().holdBefore("append");
+        Line.Held earlier = one.line().holdBefore("append");
+        add(bob, "jam");
+        earlier.awaitArrival();
         add(ann, "tea");
-        first.awaitArrival();
         CompletableFuture<Void> closed = new CompletableFuture<>();
         Thread closing = inThread(one.spaces()::close, closed);
         until(() -> closing.getState() == Thread.State.TIMED_WAITING);
+        Line.Held first = one.line().holdBefore("append"); // it has the tea and the last renewal
+        earlier.resume();
+        first.awaitArrival();
         add(bob, "rice");
         Line.Held second = one.line().holdBefore("append");
 
@@ -412,7 +416,7 @@ public abstract class FaultScenarios {
         assertEquals(
                 List.of("ann"),
                 one.losses().stream().map(LostChangesException::space).toList());
-        assertEquals(Set.of("milk", "rice"), cart(deaf().space("bob")));
+        assertEquals(Set.of("milk", "jam", "rice"), cart(deaf().space("bob")));
     }
 
     private static boolean isRefused(Space space) {
@@ -706,7 +710,7 @@ public abstract class FaultScenarios {
 
     @Test
     public void thousandKills_withThreeProcessesRunning_leaveThreeIdentities() {
-        int kills = Scale.of(1_000);
+        int kills = Scale.of(21, 1_000);
         Running[] running = {deaf(), deaf(), deaf()};
         for (int kill = 0; kill < kills; kill++) {
             Running victim = running[kill % 3];

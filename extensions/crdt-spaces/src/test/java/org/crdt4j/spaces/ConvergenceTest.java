@@ -40,7 +40,7 @@ final class ConvergenceTest {
     void writesThatRaceWithUnloadingSnapshotsAndLostAnswers_areAllStoredOnce() {
         long seed = Long.getLong("seed", 40);
         System.out.println("seed " + seed);
-        int writes = Scale.of(150, 1_500);
+        int writes = Scale.of(60, 1_500);
         List<Running> all = IntStream.range(0, 2)
                 .mapToObj(index ->
                         processes.start(builder -> builder.memory(150_000).unloadAfter(Duration.ofMillis(5))))
@@ -90,8 +90,9 @@ final class ConvergenceTest {
 
     @Test
     void changeThatIsTooLargeForAMessage_mayBeStoredTwice_andReadBackByItsWriter() {
-        Codec small = Codec.standard()
-                .with(Limits.defaults().withMaxValueBytes(10_000).withMaxMessageBytes(50_000));
+        int size = Scale.isFull() ? 10_000 : 2_500;
+        Codec small =
+                Codec.standard().with(Limits.defaults().withMaxValueBytes(size).withMaxMessageBytes(5 * size));
         Running one = processes.start(new Line(processes.store).deaf(), builder -> builder.codec(small));
         Space ann = one.space("ann");
         Space other = processes.start(builder -> builder.codec(small)).space("ann");
@@ -100,13 +101,13 @@ final class ConvergenceTest {
 
         one.line().holdAfter("append").fail();
         done(ann.confirm(() ->
-                ann.set("numbers").addAll(IntStream.range(0, 40_000).boxed().toList())));
+                ann.set("numbers").addAll(IntStream.range(0, 4 * size).boxed().toList())));
         stored(ann, () -> ann.set("numbers").remove(7));
 
         Running fresh = processes.start(builder -> builder.codec(small));
         for (Space each : List.of(ann, other, fresh.space("ann"))) {
             each.refresh();
-            assertEquals(40_001, each.set("numbers").size());
+            assertEquals(4 * size + 1, each.set("numbers").size());
         }
         assertEquals(0, one.spaces().stats().behind() + fresh.spaces().stats().behind());
     }

@@ -163,9 +163,10 @@ final class DeadlinesTest extends DeadlineScenarios {
 
     @Test
     void cartThatIsUsedOften_hasFewMarks_andStays() {
-        for (int session = 0; session < 200; session++) {
+        int sessions = Scale.isFull() ? 200 : 50;
+        for (int session = 0; session < sessions; session++) {
             abandonCarts("ann");
-            pass(Duration.ofHours(3));
+            pass(Duration.ofDays(25).dividedBy(sessions));
         }
         assertTrue(deadlinesOf("ann").size() <= 33, deadlinesOf("ann").size() + " marks");
         Running server = processes.start(this::withCarts);
@@ -450,7 +451,7 @@ final class DeadlinesTest extends DeadlineScenarios {
     @Test
     void anyTwoSettings_deleteOnlyWhatTheyAgreeOn_andTheWriterStillDeletesTheRest() {
         List<String> objects = List.of("cart/1", "cart/saved/1", "draft 1;", "other");
-        for (int seed = 0; seed < Scale.of(25); seed++) {
+        for (int seed = 0; seed < Scale.of(3, 25); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Map<String, Integer> writer = randomDays(random);
             Map<String, Integer> visitor = randomDays(random);

@@ -84,7 +84,9 @@ final class HouseRulesTest {
                                 || SHARED.test(target)
                                 || partOf(target).equals(own)
                                 || RANKS.getOrDefault(partOf(target), Integer.MAX_VALUE) < RANKS.getOrDefault(own, 0);
-                        events.add(new SimpleConditionEvent(dependency, allowed, dependency.getDescription()));
+                        if (!allowed) {
+                            events.add(SimpleConditionEvent.violated(dependency, dependency.getDescription()));
+                        }
                     }
                 }
             });

@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -66,7 +67,8 @@ final class UpkeepTest {
 
     @Test
     void log_staysShort_evenIfEachProcessWritesOnce() {
-        for (int start = 0; start < 200; start++) {
+        int starts = Scale.isFull() ? 200 : 110;
+        for (int start = 0; start < starts; start++) {
             Running once = processes.start();
             stored(
                     once.space("ann"),
@@ -77,7 +79,7 @@ final class UpkeepTest {
 
         assertTrue(processes.store.read("ann", 0).entries().size() < 100);
         assertEquals(
-                200, processes.start().space("ann").counter("x".repeat(100)).value());
+                starts, processes.start().space("ann").counter("x".repeat(100)).value());
     }
 
     @Test
@@ -190,13 +192,14 @@ final class UpkeepTest {
 
     @Test
     void traces_stay_byDefault_andIfCompactionIsSwitchedOff() {
-        assertTrue(sizeAfterRemovals("ann", this::timed, 30) > 3_000);
+        int days = Scale.isFull() ? 30 : 10;
+        assertTrue(sizeAfterRemovals("ann", this::timed, days) > 3_000);
         assertTrue(sizeAfterRemovals(
                         "bob",
                         builder -> timed(builder)
                                 .forgetAfter(Duration.ofDays(7))
                                 .replicas(replica -> replica.autoCompaction(false)),
-                        30)
+                        days)
                 > 3_000);
     }
 

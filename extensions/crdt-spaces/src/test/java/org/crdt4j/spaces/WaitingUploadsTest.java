@@ -15,9 +15,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
+import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.memory.Share;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -29,7 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An upload waits for its share of the heap and for the lock of its space, and other work goes on meanwhile. */
@@ -112,7 +115,7 @@ final class WaitingUploadsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("trueFirst")
     void uploadThatCanNeverFit_isRefusedWhole_andStaysOnTheDevice(boolean hasRule) {
         server = start(hasRule);
         Device ann = devices.device("ann", server);
@@ -149,7 +152,7 @@ final class WaitingUploadsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("falseFirst")
     void writesBeforeASignIn_goUpInParts_ifTheyDoNotFitTogether(boolean hasRule) {
         server = start(hasRule);
         Store file = new MemoryStore();
@@ -161,8 +164,21 @@ final class WaitingUploadsTest {
         assertAllPhotosGoUp(devices.device(() -> "ann", new Cable(server.endpoint()), file));
     }
 
+    /* Short of a full build, a restore and a refusal meet a server with a rule, and a sign-in meets one without. */
+    static Stream<Arguments> restores() {
+        return trueFirst().flatMap(hasRule -> trueFirst().map(hasUnsent -> Arguments.of(hasRule, hasUnsent)));
+    }
+
+    static Stream<Boolean> trueFirst() {
+        return Scale.isFull() ? Stream.of(true, false) : Stream.of(true);
+    }
+
+    static Stream<Boolean> falseFirst() {
+        return trueFirst().map(value -> !value);
+    }
+
     @ParameterizedTest
-    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    @MethodSource("restores")
     void whatARestoreHasLost_comesBackInParts_ifItDoesNotFitTogether(boolean hasRule, boolean hasUnsent) {
         Store database = new MemoryStore();
         server = start(database, hasRule);

@@ -79,15 +79,23 @@ final class WaysInTest {
         void run(Case each) throws Exception;
     }
 
-    static List<MutatorCall> calls() {
-        return MutatorCall.all();
+    static List<MutatorCall> callsAtAReplica() {
+        return calls(4, 1);
     }
 
-    /* The gate tries all mutators at a replica, and every fourth in a transaction and in a space. */
-    static List<MutatorCall> callsByScale() {
-        List<MutatorCall> all = calls();
+    static List<MutatorCall> callsInATransaction() {
+        return calls(8, 0);
+    }
+
+    static List<MutatorCall> callsInASpace() {
+        return calls(8, 2);
+    }
+
+    /* A full build tries all mutators everywhere. The gate tries other ones in each place. */
+    private static List<MutatorCall> calls(int step, int first) {
+        List<MutatorCall> all = MutatorCall.all();
         return IntStream.range(0, all.size())
-                .filter(index -> Scale.isFull() || index % 4 == 0)
+                .filter(index -> Scale.isFull() || index % step == first)
                 .mapToObj(all::get)
                 .toList();
     }
@@ -101,13 +109,13 @@ final class WaysInTest {
     }
 
     @ParameterizedTest
-    @MethodSource("calls")
+    @MethodSource("callsAtAReplica")
     void atAReplica(MutatorCall call) {
         forEachCase(call, each -> checkReplica(each, false));
     }
 
     @ParameterizedTest
-    @MethodSource("callsByScale")
+    @MethodSource("callsInATransaction")
     void inATransaction(MutatorCall call) {
         forEachCase(call, each -> checkReplica(each, true));
     }
@@ -145,7 +153,7 @@ final class WaysInTest {
     }
 
     @ParameterizedTest
-    @MethodSource("callsByScale")
+    @MethodSource("callsInASpace")
     void inASpace(MutatorCall call) {
         MemoryStore store = new MemoryStore();
         try (Spaces writer = open("writer", store);

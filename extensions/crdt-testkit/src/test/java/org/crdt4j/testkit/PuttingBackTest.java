@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.hooks.Stability;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.replica.host.ReplicaHost;
@@ -69,8 +70,14 @@ class PuttingBackTest {
         return Stream.of(Edited.texts(), Edited.richTexts(), Edited.lists()).flatMap(List::stream);
     }
 
+    /* Short of a full build, each sequence takes one way, and each type and each placement meets all three. */
     static Stream<Arguments> ways() {
-        return sequences().flatMap(subject -> Arrays.stream(Way.values()).map(way -> Arguments.of(subject, way)));
+        List<Edited> subjects = sequences().toList();
+        return IntStream.range(0, subjects.size())
+                .boxed()
+                .flatMap(index -> Arrays.stream(Way.values())
+                        .filter(way -> Scale.isFull() || way.ordinal() == (index + index / 3) % 3)
+                        .map(way -> Arguments.of(subjects.get(index), way)));
     }
 
     private static Replica open(String name, int id) {

@@ -132,12 +132,13 @@ final class SpaceHistoryTest {
     @Test
     @Tag("slow")
     void everyRevision_isListedAndCanBeRead_acrossSnapshotsChaptersAndStates() {
-        write(space, 300, 6_000);
+        int revisions = Scale.isFull() ? 300 : 60;
+        write(space, revisions, 1_800_000 / revisions);
         writeUntilASnapshot(space);
         long last = history.latest().revision();
 
         assertEquals(countdown(last, 1), allNumbers(37));
-        for (long number = 0; number <= last; number += 23) {
+        for (long number = 0; number <= last; number += Scale.isFull() ? 23 : 11) {
             assertEquals(number, valueOf(history.at(number)));
             assertEquals(number, history.at(timeOf(number).plusMillis(999)).revision());
         }

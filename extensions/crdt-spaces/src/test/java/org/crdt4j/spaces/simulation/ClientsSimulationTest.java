@@ -14,6 +14,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.LongStream;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,11 +51,11 @@ final class ClientsSimulationTest {
     @Test
     void nothingConfirmedIsLost_allConverge_andNobodyGetsWhatIsNotTheirs() throws IOException {
         Seeds seeds = Seeds.orScaled(60);
-        int stories = seeds.count();
-        Map<String, Integer> counts = tell(seeds, false);
+        long[] stories = storiesOf(seeds, 7, 8, 12);
+        Map<String, Integer> counts = tell(stories, false);
         if (!seeds.areChosen()) {
-            assertTrue(counts.get("promises kept") > 10 * stories, "the model has excused nearly all");
-            assertTrue(counts.get("frames with words") > 10 * stories, "the guard cannot read the frames");
+            assertTrue(counts.get("promises kept") > 10 * stories.length, "the model has excused nearly all");
+            assertTrue(counts.get("frames with words") > 10 * stories.length, "the guard cannot read the frames");
             assertTrue(counts.getOrDefault("slices of large transactions", 0) > 0, "no transaction exceeds a message");
             assertTrue(counts.getOrDefault("shutdowns with unconfirmed changes", 0) > 0, "no shutdown has work to do");
             assertTrue(counts.getOrDefault("copies kept without access", 0) > 0, "no restore loses a right");
@@ -63,19 +65,24 @@ final class ClientsSimulationTest {
     @Test
     void afterARestoreWithTheOldIdentities_allConverge() throws IOException {
         Seeds seeds = Seeds.orScaled(30);
-        Map<String, Integer> counts = tell(seeds, true);
+        Map<String, Integer> counts = tell(storiesOf(seeds, 1, 3), true);
         if (!seeds.areChosen()) {
             assertTrue(counts.getOrDefault("restores that a server has noticed", 0) > 0, "no restore needs a server");
         }
     }
 
+    /* Short of a full build, a test has only a few seeds. Each kind of event that it expects occurs in two of them. */
+    private static long[] storiesOf(Seeds seeds, long... quick) {
+        return Scale.isFull() || seeds.areChosen()
+                ? LongStream.rangeClosed(seeds.first(), seeds.last()).toArray()
+                : quick;
+    }
+
     /* Returns how often each kind of event has happened. */
-    private static Map<String, Integer> tell(Seeds seeds, boolean isAboutRestores) throws IOException {
-        long first = seeds.first();
-        int stories = seeds.count();
+    private static Map<String, Integer> tell(long[] stories, boolean isAboutRestores) throws IOException {
         Map<String, Integer> counts = new TreeMap<>();
         List<String> failures = new ArrayList<>();
-        for (long seed = first; seed < first + stories; seed++) {
+        for (long seed : stories) {
             SplittableRandom random = new SplittableRandom(seed);
             Options options = new Options(new SplittableRandom(~seed));
             try (World world = new World(random.nextLong(), counts, options)) {
@@ -84,13 +91,13 @@ final class ClientsSimulationTest {
                 } catch (AssertionError | RuntimeException failure) {
                     failures.add("-Dcrdt4j.seed=" + seed + ": " + failure);
                     Files.write(Files.createDirectories(TRACES).resolve(seed + ".txt"), world.trace());
-                    if (seeds.isSingle()) {
+                    if (stories.length == 1) {
                         throw failure;
                     }
                 }
             }
         }
-        System.out.println(stories + " stories from seed " + first + ": " + counts);
+        System.out.println(stories.length + " stories from seed " + stories[0] + ": " + counts);
         failures.forEach(System.out::println);
         assertEquals(0, failures.size(), () -> "stories failed, the first with " + failures.get(0));
         return counts;

@@ -17,10 +17,12 @@ import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesBuilder;
+import org.crdt4j.spaces.Stepped;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.replica.host.ReplicaHost;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -54,7 +56,8 @@ final class DeletionCostsTest {
     void oneDeletionCostsAFewHundredBytesAfterSnapshotsAndARestart(boolean forgets) {
         UnaryOperator<SpacesBuilder> settings = builder -> forgets ? builder.forgetAfter(MONTH) : builder;
         Server first = server(settings);
-        write(first, 0, 1_000);
+        int tasks = Scale.isFull() ? 1_000 : 200;
+        write(first, 0, tasks);
         visit(first).spaces().close();
         delete(first, 7, 8);
         replaceLog(first);
@@ -63,7 +66,7 @@ final class DeletionCostsTest {
 
         Device back = visit(server(settings));
 
-        assertEquals(999, back.space(SPACE).names("task/", "", 2_000).size());
+        assertEquals(tasks - 1, back.space(SPACE).names("task/", "", 2_000).size());
         assertTrue(back.cable().bytesDown.get() < 500, back.cable().bytesDown + " bytes");
     }
 
@@ -157,6 +160,7 @@ final class DeletionCostsTest {
         while (!hasSnapshotBeyond(position)) {
             stored(space, () -> space.register("draft").assign("x".repeat(20_000)));
             stored(space, () -> space.register("draft").assign("done"));
+            Stepped.awaitSnapshots(server.process().spaces());
         }
     }
 

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
+import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -55,13 +55,14 @@ final class DownloadsTest {
         Server first = devices.server(database);
         Space space = first.space(SPACE);
         if (hasSmallObjects) {
+            int tasks = Scale.isFull() ? 5_000 : 1_000;
             stored(space, () -> {
-                for (int task = 0; task < 5_000; task++) {
-                    space.document("task/" + task).write(Map.of("title", text(200)));
+                for (int task = 0; task < tasks; task++) {
+                    space.document("task/" + task).write(Map.of("title", text(1_000_000 / tasks)));
                 }
             });
         } else {
-            addPhotos(space, 30);
+            addPhotos(space, Scale.isFull() ? 30 : 12);
         }
         long whole = download(first, new MemoryStore()).cable().bytesDown.get();
 
@@ -221,6 +222,10 @@ final class DownloadsTest {
     }
 
     private String text(int length) {
-        return random.ints(length, 'a', 'z' + 1).mapToObj(Character::toString).collect(Collectors.joining());
+        char[] letters = new char[length];
+        for (int index = 0; index < length; index++) {
+            letters[index] = (char) random.nextInt('a', 'z' + 1);
+        }
+        return new String(letters);
     }
 }

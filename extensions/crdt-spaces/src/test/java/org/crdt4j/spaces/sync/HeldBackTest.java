@@ -23,12 +23,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.op.OpSequence;
@@ -521,6 +523,13 @@ final class HeldBackTest {
         }
     }
 
+    /* Large values take long. Short of a full build, they are only in registers, a list, a document and a log. */
+    private static List<Usage> usagesFor(Object value) {
+        return Scale.isFull() || !value.equals(LARGE)
+                ? USAGES
+                : Stream.of(0, 1, 2, 9, 10).map(USAGES::get).toList();
+    }
+
     private void sendTheRest() {
         long before = office().counter("others").value();
         done(space.sync().confirm(() -> space.counter("others").increment()));
@@ -540,7 +549,7 @@ final class HeldBackTest {
     private void assertRemovalsLast(Object value, Consumer<Runnable> when) {
         Map<String, Usage> writes = new LinkedHashMap<>();
         Map<String, Step> removals = new LinkedHashMap<>();
-        for (Usage usage : USAGES) {
+        for (Usage usage : usagesFor(value)) {
             for (int way = 0; way <= usage.removals.size(); way++) { // the last one keeps its value
                 String name = USAGES.indexOf(usage) + "/" + way;
                 writes.put(name, usage);
@@ -574,7 +583,7 @@ final class HeldBackTest {
         Random random = new Random(seed);
         Set<String> names = new HashSet<>();
         try (Replica model = Replica.builder("model").codec(WITH_BADGES).open()) {
-            for (int round = 0; round < 6; round++) {
+            for (int round = 0; round < (Scale.isFull() ? 6 : 2); round++) {
                 offline(() -> {
                     for (int count = 0; count < 8; count++) {
                         int type = random.nextInt(USAGES.size());
@@ -967,7 +976,7 @@ final class HeldBackTest {
         long seed = 50;
         Random random = new Random(seed);
         List<Object> added = new ArrayList<>();
-        for (int round = 0; round < 4; round++) {
+        for (int round = 0; round < (Scale.isFull() ? 4 : 2); round++) {
             offline(() -> {
                 for (int step = 0; step < 25; step++) {
                     Object value = List.of(new Badge("b" + added.size()), LARGE + added.size(), added.size())

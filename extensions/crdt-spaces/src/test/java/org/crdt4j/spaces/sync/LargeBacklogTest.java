@@ -76,6 +76,7 @@ final class LargeBacklogTest {
     }
 
     @Test
+    @Tag("long")
     void unsentChangesStayApartInASnapshotOfWhatWasDownloaded() {
         Space office = server.space("s");
         for (int key = 0; key < PHOTOS; key++) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class RandomClientsTest {
 
-    private static final int RUNS = Scale.of(20);
+    private static final int RUNS = Scale.of(2, 20);
     private static final long FIRST_SEED = Long.getLong("crdt4j.seed", 1);
 
     @Test

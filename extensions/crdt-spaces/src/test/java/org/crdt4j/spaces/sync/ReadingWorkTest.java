@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.crdt4j.document.MergeById;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpCausalLog;
 import org.crdt4j.op.OpGrowOnlySet;
 import org.crdt4j.op.OpPnCounter;
@@ -261,7 +263,8 @@ final class ReadingWorkTest {
         send(bob, job -> count(job, 20));
         Space job = bob.synced("job");
         bob.goOffline("job");
-        for (String text : List.of("first", "second")) {
+        List<String> texts = Scale.isFull() ? List.of("first", "second") : List.of("first");
+        for (String text : texts) {
             long snapshots = bob.spaces().stats().snapshots();
             count(job, 3);
             write(job, text);
@@ -280,10 +283,13 @@ final class ReadingWorkTest {
         bob = devices.device(() -> "bob", bob.cable(), bob.store());
 
         ReplicaObjects work = revoke();
-        assertCounts(7, work);
-        assertHas(List.of("first", "second", "third"), work);
-        assertCounts(127, afterItsReturn());
-        assertHas(List.of("secret", "first", "second", "third"), server.space("job"));
+        List<String> written = new ArrayList<>(texts);
+        written.add("third");
+        assertCounts(3 * texts.size() + 1, work);
+        assertHas(written, work);
+        assertCounts(3 * texts.size() + 121, afterItsReturn());
+        written.addFirst("secret");
+        assertHas(written, server.space("job"));
     }
 
     @Test

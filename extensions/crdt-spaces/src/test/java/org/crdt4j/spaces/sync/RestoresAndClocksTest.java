@@ -26,6 +26,7 @@ import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.Stepped;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
@@ -390,12 +391,13 @@ final class RestoresAndClocksTest {
         Space space = spaces.space("list");
         SplittableRandom random = new SplittableRandom(spaces.stats().commits());
         long before = spaces.stats().snapshots();
-        until(() -> {
-            stored(
-                    space,
-                    () -> space.<String>register("padding")
-                            .assign(random.longs(300).boxed().toList().toString()));
-            return spaces.stats().snapshots() > before;
-        });
+        until(
+                () -> { // a device puts its snapshot off until it has many megabytes of unsent changes
+                    byte[] padding = new byte[200_000];
+                    random.nextBytes(padding);
+                    stored(space, () -> space.register("padding").assign(padding));
+                    Stepped.awaitSnapshots(spaces);
+                    return spaces.stats().snapshots() > before;
+                });
     }
 }

@@ -18,6 +18,7 @@ import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -144,7 +145,8 @@ final class SyncCostsTest {
         Store file = new MemoryStore();
         SplittableRandom random = new SplittableRandom(1);
         long total = 0;
-        for (int starts : new int[] {1, 2}) { // the changes of one identity, and of several
+        for (int starts :
+                Scale.isFull() ? new int[] {1, 2} : new int[] {2}) { // the changes of one identity, and of several
             cable.cut();
             for (int start = 0; start < starts; start++, total += 30_000) {
                 Device offline = devices.device(() -> "ann", cable, file);

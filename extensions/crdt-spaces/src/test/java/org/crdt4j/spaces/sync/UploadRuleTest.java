@@ -477,7 +477,7 @@ final class UploadRuleTest {
         long seed = 51;
         Random random = new Random(seed);
         Device device = ann;
-        for (int round = 0; round < Scale.inGate(6); round++) {
+        for (int round = 0; round < (Scale.isFull() ? 6 : 2); round++) {
             device.goOffline("s");
             for (int step = 0; step < 30; step++) {
                 change(device.space("s"), random, random.nextInt(6) == 0 ? "secret" + step : "w" + step);

@@ -70,7 +70,7 @@ class EarlierValuesTest {
 
     @Test
     void everyType_goesBackAndForth_asOneEventThatPeersFollow() {
-        for (int seed = 0; seed < Scale.of(12); seed++) {
+        for (int seed = 0; seed < Scale.of(1, 12); seed++) {
             Random random = new Random(seed);
             Replica one = open(1);
             Replica peer = open(2);

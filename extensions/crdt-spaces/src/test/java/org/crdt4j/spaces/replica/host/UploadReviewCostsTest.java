@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class UploadReviewCostsTest {
 
     private static final int UPLOADS = 201;
-    private static final int MANY = Scale.isFull() ? 100_000 : 10_000;
+    private static final int MANY = Scale.isFull() ? 100_000 : 3_000;
 
     @Test
     void entriesOfOneMap() {
