@@ -431,7 +431,8 @@ public final class JdbcStore implements Store {
                         notifications,
                         listeners,
                         threadFailure,
-                        StallWatchdog.LIMIT);
+                        StallWatchdog.LIMIT,
+                        Receiver.PING_INTERVAL);
                 receiver.start();
             }
         }

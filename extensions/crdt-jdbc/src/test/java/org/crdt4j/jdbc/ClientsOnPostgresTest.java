@@ -110,7 +110,7 @@ final class ClientsOnPostgresTest {
     @Test
     void anImageThatIsRestoredWithItsIdentitiesIsNoticedFromTheDevices() {
         Fixtures.assumePostgres();
-        PostgresCluster cluster = PostgresCluster.shared();
+        PostgresCluster cluster = Fixtures.clusterToCopy();
         String url = cluster.newSchema();
         Fixtures fixtures = new Fixtures();
         try (Devices devices = new Devices()) {

@@ -57,7 +57,7 @@ final class CrashTest {
         where = directory.resolve("db").toString();
         startWorker();
         startWorker();
-        for (int round = 0; round < Math.max(2, Scale.of(3)); round++) {
+        for (int round = 0; round < Scale.of(1, 3); round++) {
             awaitProgress();
             Running victim = running.get(random.nextInt(2));
             if (round % 2 == 0) {
@@ -75,6 +75,7 @@ final class CrashTest {
     }
 
     @Test
+    @Tag("long")
     void processesOnPostgres_loseNothingConfirmed() throws Exception {
         Fixtures.assumePostgres();
         PostgresCluster cluster = fixtures.closing(PostgresCluster.start("fsync=off"));

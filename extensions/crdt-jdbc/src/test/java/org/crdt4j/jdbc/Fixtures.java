@@ -38,7 +38,17 @@ import org.postgresql.ds.PGSimpleDataSource;
 final class Fixtures implements AutoCloseable {
     static final Duration LONG = Duration.ofHours(1);
 
+    private static PostgresCluster copied;
+
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    /** Returns the cluster for tests that copy theirs, which ends with the process. The shared one has thousands of files of other tests. */
+    static synchronized PostgresCluster clusterToCopy() {
+        if (copied == null) {
+            copied = PostgresCluster.start("fsync=off");
+        }
+        return copied;
+    }
 
     static void assumePostgres() {
         if (!PostgresCluster.isInstalled()) {

@@ -225,7 +225,7 @@ final class FollowersOnABadDayTest {
 
     @Test
     void connectionsToAStandby_areDropped_andTellNoLag() throws SQLException {
-        PostgresCluster primary = fixtures.closing(PostgresCluster.start());
+        PostgresCluster primary = fixtures.closing(PostgresCluster.start("fsync=off"));
         String primaryUrl = primary.newSchema();
         execute(primaryUrl, SpaceFollower.schema());
         PostgresCluster standby = fixtures.closing(primary.standby());

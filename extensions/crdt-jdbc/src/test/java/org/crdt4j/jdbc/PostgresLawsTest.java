@@ -28,6 +28,7 @@ final class PostgresLawsTest {
     }
 
     @TestFactory
+    @Tag("long")
     Stream<DynamicTest> usualPool() {
         return laws(PostgresCluster.shared().newSchema(), config -> {});
     }

@@ -12,19 +12,24 @@ import static org.crdt4j.jdbc.Fixtures.write;
 import static org.crdt4j.jdbc.testing.PostgresCluster.execute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Proxy;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.crdt4j.jdbc.testing.PostgresCluster;
+import org.crdt4j.platform.Logger;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Head;
 import org.crdt4j.spaces.store.Store.Lease;
 import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.threads.ThreadFailure;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -141,6 +146,32 @@ final class PostgresNotifyTest {
     }
 
     @Test
+    void probeThatDoesNotArrive_isReportedAtTheNextPing() throws SQLException {
+        Logged log = fixtures.closing(new Logged());
+        execute(url, "create database unrelated");
+        fixtures.direct(url);
+        Notifications notifications = new Notifications();
+        Dialect postgres = new Postgres(new PoolConnections(source(url)), notifications, null);
+        assertTrue(postgres.findTables());
+        Receiver receiver = new Receiver(
+                () -> postgres,
+                new PoolConnections(source(url.replace("/postgres?", "/unrelated?"))),
+                false,
+                notifications,
+                new Listeners(),
+                new ThreadFailure(Logger.named("test"), "the test", "Fix it"),
+                StallWatchdog.LIMIT,
+                Duration.ZERO);
+        fixtures.closing(receiver::close);
+
+        receiver.start();
+
+        log.await("receives no notifications");
+    }
+
+    /** It waits for the first ping of a store. */
+    @Test
+    @Tag("long")
     void listeningToAnotherDatabase_isReported() {
         Logged log = fixtures.closing(new Logged());
         execute(url, "create database elsewhere");

@@ -37,7 +37,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("slow")
 final class PostgresRestoreTest {
     private final Fixtures fixtures = new Fixtures();
-    private final PostgresCluster cluster = PostgresCluster.shared();
+    private final PostgresCluster cluster = Fixtures.clusterToCopy();
     private final String url = cluster.newSchema();
 
     /** Can be pointed at another server, as a name in DNS would be. */

@@ -89,8 +89,10 @@ final class PostgresSetupsTest {
 
     @Test
     void serviceWithoutWalFunctions_storesChanges_andNoticesAFailover() throws FencedException {
-        refuseWalFunctions();
-        PGSimpleDataSource address = source(url + ",pg_catalog");
+        PostgresCluster primary = Fixtures.clusterToCopy();
+        String own = primary.newSchema();
+        refuseWalFunctions(own);
+        PGSimpleDataSource address = source(own + ",pg_catalog");
         Store store = fixtures.closing(JdbcStore.of(address).createSchema());
         Lease first = store.lease(LONG);
         write(first, "s", "a");
@@ -98,10 +100,10 @@ final class PostgresSetupsTest {
         Lease second = store.lease(LONG);
         assertEquals(first.identity(), second.identity());
         write(second, "s", "b");
-        PostgresCluster standby = fixtures.closing(PostgresCluster.shared().standby());
+        PostgresCluster standby = fixtures.closing(primary.standby());
         standby.promote();
 
-        address.setUrl(url.replace(PostgresCluster.shared().address(), standby.address()) + ",pg_catalog");
+        address.setUrl(own.replace(primary.address(), standby.address()) + ",pg_catalog");
 
         assertTrue(assertThrows(FencedException.class, () -> write(second, "s", "late"))
                 .restored());
@@ -114,7 +116,7 @@ final class PostgresSetupsTest {
         Store store = fixtures.direct(url + ",pg_catalog");
         Lease lease = store.lease(LONG);
         write(lease, "s", "a");
-        refuseWalFunctions();
+        refuseWalFunctions(url);
         assertThrows(FencedException.class, () -> write(lease, "s", "late"));
         write(store.lease(LONG), "s", "b");
         assertEquals(List.of("a", "b"), changes(store, "s"));
@@ -172,7 +174,7 @@ final class PostgresSetupsTest {
     }
 
     /** Hides a function behind one that fails, for connections that name {@code pg_catalog} last. */
-    private void refuseWalFunctions() {
+    private static void refuseWalFunctions(String url) {
         execute(
                 url,
                 "create function pg_current_wal_lsn() returns pg_lsn language plpgsql as"

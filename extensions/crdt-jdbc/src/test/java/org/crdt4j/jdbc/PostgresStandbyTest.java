@@ -40,7 +40,8 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("slow")
 final class PostgresStandbyTest {
     private final Fixtures fixtures = new Fixtures();
-    private final String url = PostgresCluster.shared().newSchema();
+    private final PostgresCluster primary = Fixtures.clusterToCopy();
+    private final String url = primary.newSchema();
 
     @BeforeAll
     static void needsPostgres() {
@@ -137,8 +138,8 @@ final class PostgresStandbyTest {
 
     /** Returns the URL of a standby that has what is stored now, and gets nothing more. */
     private String laggingStandby() {
-        PostgresCluster standby = fixtures.closing(PostgresCluster.shared().standby());
-        String address = url.replace(PostgresCluster.shared().address(), standby.address());
+        PostgresCluster standby = fixtures.closing(primary.standby());
+        String address = url.replace(primary.address(), standby.address());
         execute(address, "select pg_wal_replay_pause()");
         await(
                 "the standby pauses",

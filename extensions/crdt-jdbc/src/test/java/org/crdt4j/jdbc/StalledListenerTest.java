@@ -102,7 +102,8 @@ final class StalledListenerTest {
                 notifications,
                 listeners,
                 failure,
-                Duration.ofSeconds(1));
+                Duration.ofSeconds(1),
+                Receiver.PING_INTERVAL);
         fixtures.closing(receiver::close);
         receiver.start();
         await("the receiver listens", () -> heard.beginnings.get() > 0);
