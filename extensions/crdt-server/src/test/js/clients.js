@@ -8,13 +8,50 @@ import 'fake-indexeddb/auto'
 import * as Hocuspocus2 from 'hocuspocus-provider-2'
 import * as Hocuspocus3 from 'hocuspocus-provider-3'
 import { hasContent, readVarString, readVarUint } from 'lib0/decoding'
-import WebSocket from 'ws'
+import PlainWebSocket from 'ws'
 import { IndexeddbPersistence } from 'y-indexeddb'
 import { WebsocketProvider as Provider31 } from 'y-websocket'
 import { WebsocketProvider as Provider30 } from 'y-websocket-3.0'
 import * as Y from 'yjs'
 
 console.log = console.info = console.error // standard output is for answers
+
+// The providers act only in the events of sockets and timers, so reset() ends them by ending those.
+const sockets = new Set()
+const timers = new Set()
+
+class WebSocket extends PlainWebSocket {
+  constructor (...parameters) {
+    super(...parameters)
+    sockets.add(this)
+  }
+}
+
+for (const name of ['setTimeout', 'setInterval']) {
+  const plain = globalThis[name]
+  globalThis[name] = (...parameters) => {
+    const timer = plain(...parameters)
+    timers.add(timer)
+    return timer
+  }
+}
+
+const reset = async () => {
+  while (sockets.size + timers.size > 0) {
+    for (const socket of sockets) socket.removeAllListeners().on('error', () => {}).terminate()
+    timers.forEach(clearTimeout)
+    sockets.clear()
+    timers.clear()
+    await new Promise(setImmediate) // a pending promise may start another one
+  }
+  process.removeAllListeners('exit') // each provider of y-websocket adds one
+  for (const name of Object.keys(globalThis)) {
+    if (!lastingNames.has(name)) delete globalThis[name]
+  }
+  globalThis.indexedDB = new IDBFactory()
+  thrown.length = 0
+  return true
+}
 
 const until = async (condition, state) => {
   const end = Date.now() + 120_000
@@ -81,6 +118,7 @@ const any = (kind, url, name, { token, headers, protocols, doc = new Y.Doc(), ..
 
 Object.assign(globalThis, {
   any,
+  reset,
   thrown,
   until,
   Y,
@@ -112,6 +150,8 @@ Object.assign(globalThis, {
     return page(doc, provider, events)
   }
 })
+
+const lastingNames = new Set(Object.keys(globalThis))
 
 for await (const line of createInterface({ input: process.stdin })) {
   try {

@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpaceEndpoint;
 import org.crdt4j.spaces.Spaces;
@@ -98,12 +99,14 @@ final class HostileSocketsTest {
         try (Spaces ann = client("ann")) {
             flood(ann, socket -> sendParts(socket, Integer.MAX_VALUE));
             flood(ann, socket -> sendParts(logIn(socket), Integer.MAX_VALUE));
-            flood(ann, socket -> sendParts(logIn(socket), 100)); // and never the last one
-            flood(ann, socket -> {
-                send(logIn(socket), new Frame.Sync("own", SignedVersion.NONE, false, NOTHING, new byte[0]));
-                socket.sendBinary(ByteBuffer.wrap(large), true).join();
-            });
-            flood(ann, socket -> watchManySpaces(logIn(socket)));
+            if (Scale.isFull()) {
+                flood(ann, socket -> sendParts(logIn(socket), 100)); // and never the last one
+                flood(ann, socket -> {
+                    send(logIn(socket), new Frame.Sync("own", SignedVersion.NONE, false, NOTHING, new byte[0]));
+                    socket.sendBinary(ByteBuffer.wrap(large), true).join();
+                });
+                flood(ann, socket -> watchManySpaces(logIn(socket)));
+            }
             try (Spaces bob = client("bob")) {
                 done(bob.space("list").sync().synced());
                 assertEquals(

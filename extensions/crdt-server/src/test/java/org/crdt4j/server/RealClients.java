@@ -14,26 +14,42 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The providers from npm in a Node.js process; see {@code clients.js}. They are installed once for each clean build. */
+/**
+ * The providers from npm in a Node.js process; see {@code clients.js}. They are installed once for each clean build. Loading them takes
+ * longer than most tests, so a test leaves its process to the next one, without sockets, timers and variables.
+ */
 final class RealClients implements AutoCloseable {
 
     private static final Path SOURCES = Path.of("src", "test", "js");
     private static final Path PLACE = Path.of("target", "js");
 
+    /* These end with their input, when the JVM ends. */
+    private static final Queue<Process> IDLE = new ConcurrentLinkedQueue<>();
+
     private final Process node;
     private final BufferedWriter expressions;
     private final BufferedReader results;
+    /* False while an expression runs, and after one has failed. */
+    private volatile boolean isUsable = true;
+    private boolean isClosed;
 
     /** Starts Node.js, or skips the test if it is missing. */
     RealClients() throws IOException, InterruptedException {
+        Process idle = IDLE.poll();
+        node = idle == null ? start() : idle;
+        expressions = node.outputWriter(StandardCharsets.UTF_8);
+        results = node.inputReader(StandardCharsets.UTF_8);
+    }
+
+    private static Process start() throws IOException, InterruptedException {
         install();
-        node = new ProcessBuilder("node", "clients.js")
+        return new ProcessBuilder("node", "clients.js")
                 .directory(PLACE.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        expressions = node.outputWriter(StandardCharsets.UTF_8);
-        results = node.inputReader(StandardCharsets.UTF_8);
     }
 
     /* The tests run in several processes, and each installation begins by deleting the packages. */
@@ -76,10 +92,12 @@ final class RealClients implements AutoCloseable {
 
     /** Evaluates an expression of one line, which may await. */
     String run(String expression) throws IOException {
+        isUsable = false;
         expressions.write(expression + "\n");
         expressions.flush();
         String result = String.valueOf(results.readLine());
         assertTrue(result.startsWith("="), expression + " " + result);
+        isUsable = true;
         return result.substring(1);
     }
 
@@ -89,6 +107,22 @@ final class RealClients implements AutoCloseable {
 
     @Override
     public void close() {
-        node.destroyForcibly();
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        if (isUsable && reset()) {
+            IDLE.add(node);
+        } else {
+            node.destroyForcibly();
+        }
+    }
+
+    private boolean reset() {
+        try {
+            return run("await reset()").equals("true");
+        } catch (IOException ended) {
+            return false;
+        }
     }
 }

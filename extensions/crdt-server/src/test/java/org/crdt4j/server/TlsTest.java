@@ -15,6 +15,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,9 +27,15 @@ final class TlsTest {
 
     private static final String PASSWORD = "only for this test";
 
+    private static SSLContext tls;
+
+    @BeforeAll
+    static void createCertificate(@TempDir Path folder) throws Exception {
+        tls = selfSigned(folder.resolve("keys.p12"));
+    }
+
     @Test
-    void socketOpensOverTls_alsoWithALonePercentSign(@TempDir Path folder) throws Exception {
-        SSLContext tls = selfSigned(folder.resolve("keys.p12"));
+    void socketOpensOverTls_alsoWithALonePercentSign() throws Exception {
         try (Replica replica = Replica.builder("dublin").open();
                 YServer server = YServer.builder(replica).tls(tls).start();
                 Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", server.port())) {
@@ -43,8 +50,7 @@ final class TlsTest {
     }
 
     @Test
-    void healthCheck_mayNameAHostThatTheCertificateLacks(@TempDir Path folder) throws Exception {
-        SSLContext tls = selfSigned(folder.resolve("keys.p12"));
+    void healthCheck_mayNameAHostThatTheCertificateLacks() throws Exception {
         try (Replica replica = Replica.builder("dublin").open();
                 YServer server = YServer.builder(replica).tls(tls).start()) {
             for (String host : List.of("localhost", "127.0.0.1:" + server.port(), "proxy.example.test")) {
@@ -60,7 +66,8 @@ final class TlsTest {
     static SSLContext selfSigned(Path file) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=localhost"));
+        command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
+        command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=localhost"));
         command.addAll(List.of("-keystore", file.toString(), "-storepass", PASSWORD));
         Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(keytool.getInputStream().readAllBytes(), UTF_8);

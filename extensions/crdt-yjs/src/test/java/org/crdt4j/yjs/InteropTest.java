@@ -23,7 +23,7 @@ final class InteropTest {
     @Test
     void randomHistories_endEqual() throws Exception {
         try (RealYjs yjs = RealYjs.start()) {
-            int count = Scale.of(40);
+            int count = Scale.of(6, 40);
             for (int seed = 1; seed <= count; seed++) {
                 try {
                     new History(yjs, new SplittableRandom(seed)).run();

@@ -160,7 +160,7 @@ final class VersionsTest {
 
     @Test
     void randomDocuments_areRestoredExactlyAndOnlyOnce() {
-        for (int seed = 0; seed < Scale.of(200); seed++) {
+        for (int seed = 0; seed < Scale.of(18, 200); seed++) {
             Random random = new Random(seed);
             YDocument document = Described.open(new YDocument(1));
             document.store.itemsInABlock = 4;

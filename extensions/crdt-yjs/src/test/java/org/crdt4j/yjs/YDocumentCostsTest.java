@@ -41,6 +41,7 @@ class YDocumentCostsTest {
     }
 
     @Test
+    @Tag("long")
     void array() {
         growing((document, n) -> document.array("array").add(n))
                 .change("insert", edit((document, n) -> document.array("array").insert(n, -n)))
@@ -53,6 +54,7 @@ class YDocumentCostsTest {
     }
 
     @Test
+    @Tag("long")
     void map() {
         growing((document, n) -> document.map("map").put("key-" + n, n))
                 .change("overwrite", edit((document, n) -> document.map("map").put("key-" + n, -n)))

@@ -15,8 +15,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
+import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.testing.Await;
@@ -25,6 +27,7 @@ import org.crdt4j.threads.Workers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a revocation reaches other servers. A token is the name of its user. */
@@ -79,8 +82,12 @@ final class AccessChangedEverywhereTest {
                 () -> servers.editors(1).sessions(document) == count);
     }
 
+    static Stream<Boolean> databasesByScale() {
+        return Scale.isFull() ? Stream.of(true, false) : Stream.of(true);
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @MethodSource("databasesByScale")
     void manyRequestsDuringAnOutage_askOnlyForTheirDocuments(boolean hasDatabase) {
         start(hasDatabase);
         open("notes", "ann");

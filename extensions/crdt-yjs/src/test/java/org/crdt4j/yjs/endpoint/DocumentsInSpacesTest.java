@@ -551,7 +551,7 @@ final class DocumentsInSpacesTest {
     void editorsWhoComeAndGoAtOnce_loseNothing_andLeaveNothingLoaded() {
         Running second = processes.start(SpacesBuilder::keepHistory);
         List<YEditors> servers = List.of(dublin, editors(second));
-        int rounds = Scale.of(300);
+        int rounds = Scale.of(30, 300);
         List<CompletableFuture<Void>> users = IntStream.range(0, 4)
                 .mapToObj(seed -> CompletableFuture.runAsync(
                         () -> comeAndGo(servers, seed, rounds), task -> new Thread(task).start()))
@@ -582,7 +582,8 @@ final class DocumentsInSpacesTest {
     @Tag("slow")
     void offlineEditsOfAWholeDocument_arriveInOneMessage() {
         YDocument offline = new YDocument();
-        for (int picture = 0; picture < 15; picture++) {
+        int pictures = Scale.isFull() ? 15 : 2;
+        for (int picture = 0; picture < pictures; picture++) {
             offline.map("files").put("picture" + picture, "A".repeat(1 << 20));
         }
         Page ann = open(dublin, "ann");
@@ -590,7 +591,7 @@ final class DocumentsInSpacesTest {
         ann.connect(dublin);
         ann.saved();
         assertEquals(
-                15,
+                pictures,
                 open(editors(processes.start(SpacesBuilder::keepHistory)), "bob")
                         .document
                         .map("files")

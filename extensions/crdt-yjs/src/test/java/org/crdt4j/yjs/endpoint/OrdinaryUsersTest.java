@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.yjs.ReplicatedYDocument;
@@ -16,7 +18,7 @@ import org.crdt4j.yjs.wire.ByteOutput;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What honest browsers do, however unusual, never ends their editing. */
 final class OrdinaryUsersTest {
@@ -90,8 +92,13 @@ final class OrdinaryUsersTest {
         assertEquals(List.of(), ann.denied);
     }
 
+    /* The long text is above the sizes up to which a message counts as small. */
+    static IntStream lengths() {
+        return IntStream.of(10, Scale.isFull() ? 3_000_000 : 300_000);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {10, 3_000_000})
+    @MethodSource("lengths")
     void readerWhoseLocalCopyIsReadLate_isRefusedOnlyWhatItHasEdited(int length) {
         YEndpoint<YAccess> byAccess = new YEndpoint<>(replica, (document, access) -> access);
         Browser writer = Browser.open(byAccess, "page", YAccess.WRITE);

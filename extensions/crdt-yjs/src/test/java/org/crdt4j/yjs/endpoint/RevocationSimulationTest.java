@@ -29,7 +29,7 @@ final class RevocationSimulationTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void revokedPagesReadAndStoreNothing(boolean hasDatabase) {
-        for (long seed : Scale.seeds(40)) {
+        for (long seed : Scale.seeds(3, 40)) {
             try (Run run = new Run(seed, hasDatabase)) {
                 for (int round = 0; round < 4; round++) {
                     run.play();
