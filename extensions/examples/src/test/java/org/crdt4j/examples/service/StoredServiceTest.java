@@ -15,14 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.crdt4j.house.Scale;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.testing.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The service goes on with the tables and the directory that a release has left. {@link #main} wrote them with the examples of that
@@ -69,24 +71,20 @@ final class StoredServiceTest {
         inbox.add(new Event.Return("shipped", "damaged", Map.of("tea", 1), now));
     }
 
+    /* Short of a full build, the older releases take turns with the two databases. */
+    static Stream<String> recordings() {
+        List<String> releases = List.of("0.10.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0");
+        List<String> databases = List.of("sqlite", "postgresql");
+        return releases.stream()
+                .flatMap(release -> databases.stream()
+                        .filter(database -> Scale.isFull()
+                                || release.equals(releases.getLast())
+                                || databases.indexOf(database) == releases.indexOf(release) % 2)
+                        .map(database -> release + "-" + database));
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "0.10.0-sqlite",
-                "0.10.0-postgresql",
-                "1.0.0-sqlite",
-                "1.0.0-postgresql",
-                "1.1.0-sqlite",
-                "1.1.0-postgresql",
-                "1.2.0-sqlite",
-                "1.2.0-postgresql",
-                "1.3.0-sqlite",
-                "1.3.0-postgresql",
-                "1.4.0-sqlite",
-                "1.4.0-postgresql",
-                "2.0.0-sqlite",
-                "2.0.0-postgresql"
-            })
+    @MethodSource("recordings")
     void openOrdersAreFinished_andNoLetterIsSentTwice(String recording, @TempDir Path directory) throws Exception {
         now = STOP.plusSeconds(1);
         try (Database database = unpack(recording, directory)) {

@@ -28,6 +28,7 @@ import org.crdt4j.examples.service.Letter;
 import org.crdt4j.examples.service.Service;
 import org.crdt4j.examples.service.Settings;
 import org.crdt4j.examples.service.SqlOutbox;
+import org.crdt4j.house.Scale;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
@@ -158,7 +159,8 @@ final class ServiceTest {
             }
             return queue.poll(wait);
         };
-        queue.add(new Event.Delivery("tea", "d", 65, now));
+        int orders = Scale.isFull() ? 65 : 15;
+        queue.add(new Event.Delivery("tea", "d", orders, now));
         for (int number = 0; number < 5; number++) {
             order("o-" + number);
         }
@@ -166,9 +168,9 @@ final class ServiceTest {
             awaitEmpty(queue);
             isDown.set(true);
             awaitEqual(true, () -> failures.get() > 0, "the outage");
-            for (int number = 0; number < 65; number++) {
+            for (int number = 0; number < orders; number++) {
                 if (number >= 5) {
-                    clock.advance(300);
+                    clock.advance(Duration.ofHours(5).toSeconds() / (orders - 5));
                     order("o-" + number);
                 }
                 queue.add(new Event.Charge("o-" + number, "c", clock.instant()));
@@ -179,7 +181,7 @@ final class ServiceTest {
                 awaitEqual(round, () -> count(Letter.Kind.CHARGEBACK), "upkeeps");
             }
             isDown.set(false);
-            awaitEqual(65L, () -> count(Letter.Kind.PARCEL), "parcels");
+            awaitEqual((long) orders, () -> count(Letter.Kind.PARCEL), "parcels");
             assertEquals(0, count(Letter.Kind.REFUND));
             assertEquals(List.of(), queue.deadLetters());
         }

@@ -204,6 +204,10 @@ final class RecipesTest {
         };
     }
 
+    private static String withSignatureOf(String token, String other) {
+        return token.substring(0, token.lastIndexOf('.')) + other.substring(other.lastIndexOf('.'));
+    }
+
     private static String token(RSAKey key, String audience, Duration validity) throws JOSEException {
         JWTClaimsSet claims = new JWTClaimsSet.Builder()
                 .issuer("https://login.example")
@@ -241,7 +245,7 @@ final class RecipesTest {
                     "nonsense",
                     token(key, "inspections", day.negated()),
                     token(key, "another app", day),
-                    token(new RSAKeyGenerator(2048).generate(), "inspections", day))) {
+                    withSignatureOf(token(key, "inspections", day), token(key, "another app", day)))) {
                 TestClient stranger = server.client(wrong);
                 stranger.space("notes").set("lines").add("forged");
                 CompletableFuture<Void> refused = new CompletableFuture<>();

@@ -355,7 +355,7 @@ final class RepeatedRecipesTest {
                     }
                 })
                 .event(MINUTE, "delivery", (at, time) -> at.stock.deliver("tea", "d-1", 5, time));
-        assertThrows(AssertionError.class, inTheConsumer::check);
+        assertThrows(AssertionError.class, () -> inTheConsumer.check(Place.values()));
     }
 
     private static final class Shop implements Service, Outbox {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 
@@ -71,12 +73,18 @@ final class RepeatedStory<S extends RepeatedStory.Service> {
         return event(pause, "nothing", (service, time) -> {});
     }
 
-    /** Returns what the service shows in the end. */
+    /** Returns what the service shows in the end. Short of a full build, the events take turns with the places. */
     String check() throws SQLException {
-        return check(Place.values());
+        List<Place> all = List.of(Place.values());
+        return check(step -> Scale.isFull() ? all : List.of(all.get(step % all.size())));
     }
 
+    /** Repeats each event at each of these places. */
     String check(Place... places) throws SQLException {
+        return check(_ -> List.of(places));
+    }
+
+    private String check(IntFunction<List<Place>> placesOfStep) throws SQLException {
         List<String> once = new ArrayList<>();
         try (Run run = new Run()) {
             for (Step<S> step : steps) {
@@ -84,8 +92,8 @@ final class RepeatedStory<S extends RepeatedStory.Service> {
                 once.add(run.shown());
             }
         }
-        for (Place place : places) {
-            for (int repeated = 0; repeated < steps.size(); repeated++) {
+        for (int repeated = 0; repeated < steps.size(); repeated++) {
+            for (Place place : placesOfStep.apply(repeated)) {
                 compare(once, repeated, place);
             }
         }
