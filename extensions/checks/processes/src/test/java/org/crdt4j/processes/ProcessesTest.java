@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.crdt4j.house.Scale;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.processes.faults.Fault;
 import org.junit.jupiter.api.Assumptions;
@@ -29,8 +30,11 @@ import org.junit.jupiter.api.Test;
  * round injects each fault once. Processes are killed, or closed during an outage or a failover. At the end,
  * all processes, their listeners, the table of the follower and a new process must agree.
  * The logs of spaces that are not opened again must show that their data has expired.
+ *
+ * <p>The round of the gate has one client, and only kills a server and loses answers, because each start of a process takes seconds.
  */
 final class ProcessesTest {
+    private static final List<String> USERS = List.of("ann", "bob");
 
     @Tag("slow")
     @Test
@@ -43,16 +47,24 @@ final class ProcessesTest {
         Path rounds = Files.createDirectories(Path.of("target", "rounds").toAbsolutePath());
         do {
             Path folder = Files.createTempDirectory(rounds, "seed-" + seed + "-");
-            new Round(seed++, chosenFaults()).run(folder);
+            round(seed++).run(folder);
             delete(folder);
         } while (end - System.nanoTime() > 0);
     }
 
-    private static List<Fault> chosenFaults() {
+    private static Round round(long seed) {
         String names = System.getProperty("crdt4j.faults", "");
-        if (names.isEmpty()) {
-            return Long.getLong("crdt4j.minutes", 0) > 0 ? Fault.all() : Fault.quick();
+        if (!names.isEmpty()) {
+            return new Round(seed, USERS, faults(names));
+        } else if (Long.getLong("crdt4j.minutes", 0) > 0) {
+            return new Round(seed, USERS, Fault.all());
+        } else if (Scale.isFull()) {
+            return new Round(seed, USERS, Fault.usual());
         }
+        return new Round(seed, List.of("ann"), faults("kill-server,lose-answers"));
+    }
+
+    private static List<Fault> faults(String names) {
         return Stream.of(names.split(",")).map(ProcessesTest::named).toList();
     }
 

@@ -33,10 +33,12 @@ final class Round {
 
     private final long seed;
     private final Random random;
+    private final List<String> users;
     private final List<Fault> faults;
 
-    Round(long seed, List<Fault> faults) {
+    Round(long seed, List<String> users, List<Fault> faults) {
         this.seed = seed;
+        this.users = users;
         random = new Random(new SplittableRandom(seed).nextLong());
         this.faults = new ArrayList<>(faults);
         Collections.shuffle(this.faults, random);
@@ -50,7 +52,7 @@ final class Round {
         try (Cluster cluster = new Cluster(setup)) {
             List<Violation> violations;
             try {
-                cluster.start(2, List.of("ann", "bob"));
+                cluster.start(2, users);
                 injectFaults(cluster);
                 violations = cluster.ledger().judge(finalContent(cluster));
             } catch (AssertionError | Exception failure) {

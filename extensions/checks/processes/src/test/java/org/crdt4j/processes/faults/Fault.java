@@ -8,7 +8,7 @@ import org.crdt4j.processes.cluster.Cluster;
 import org.crdt4j.processes.messages.Callback;
 import org.crdt4j.processes.messages.Command;
 
-/** A fault with its name. To add one, write a method in one of the groups, and list it in {@link #quick} or {@link #all}. */
+/** A fault with its name. To add one, write a method in one of the groups, and list it in {@link #usual} or {@link #all}. */
 public record Fault(String name, Injection injection) {
 
     /** Causes some trouble, and ends it before returning. */
@@ -16,14 +16,15 @@ public record Fault(String name, Injection injection) {
         void run(Cluster cluster, Choices choices) throws Exception;
     }
 
+    /** Returns the faults of a run that lasts for minutes. */
     public static List<Fault> all() {
-        List<Fault> faults = new ArrayList<>(quick());
+        List<Fault> faults = new ArrayList<>(usual());
         faults.add(new Fault("close-in-failover", Shutdowns::closeServerInAFailover));
         return faults;
     }
 
-    /** Returns the faults that are short enough for the gate. */
-    public static List<Fault> quick() {
+    /** Returns the faults of a single round in a full build. */
+    public static List<Fault> usual() {
         List<Fault> faults = new ArrayList<>(List.of(
                 new Fault("kill-server", ProcessFaults::killServer),
                 new Fault("close-server", Shutdowns::closeServerInAnOutage),
