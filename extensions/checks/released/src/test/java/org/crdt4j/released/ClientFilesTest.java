@@ -8,16 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Today's client opens the file that the jars of a release have written, and uploads its changes to a server of either version. */
 @Tag("slow")
 @ParameterizedClass(name = "{0}, server of today: {1}")
-@MethodSource("releasesAndServers")
+@MethodSource("combinations")
 final class ClientFilesTest extends ServerWithClients {
+
+    /** The gate has only today's server. */
+    static Stream<Arguments> combinations() {
+        return Scale.isFull() ? releasesAndServers() : Stream.of(Arguments.of(ReleasedVersion.last(), true));
+    }
 
     /** The file has what the released server has confirmed, also changes of others, and unsent changes in two spaces. */
     @Test

@@ -126,6 +126,7 @@ final class ClientsAcrossVersionsTest extends ServerWithClients {
     }
 
     @Test
+    @Tag("long")
     void unsentWorkOfAnOldApp_isTakenAfterTheUpgradeOfItsServer() {
         startServer(false);
         server.fill(LIST);

@@ -143,6 +143,7 @@ final class FencesAcrossVersionsTest extends DatabaseOfServers {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void anUploadThatOneVersionIsStoring_isNotRefusedByTheOther(boolean isSlowOfToday) {
         AnyJudge slow = serverThatRefuses("prices", isSlowOfToday);
         AnyJudge strict = serverThatRefuses("parts", !isSlowOfToday);
@@ -161,6 +162,7 @@ final class FencesAcrossVersionsTest extends DatabaseOfServers {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void aFailoverDropsNothing_afterAnEarlierRefusalByTheOtherVersion(boolean isLateOfToday) {
         AnyJudge late = serverThatRefuses("prices", isLateOfToday);
         beRefusedAndAcceptedBy(serverThatRefuses("prices", !isLateOfToday), "prices");
@@ -174,6 +176,7 @@ final class FencesAcrossVersionsTest extends DatabaseOfServers {
     }
 
     @Test
+    @Tag("long")
     void anUploadThatTheReleaseRefusesAfterAFailover_isNotStoredByTodaysVersion() {
         AnyJudge late = serverThatRefuses("prices", true);
         beRefusedAndAcceptedBy(late, "prices");

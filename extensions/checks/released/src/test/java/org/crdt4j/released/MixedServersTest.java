@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.crdt4j.house.Scale;
+import org.crdt4j.jdbc.Database;
 import org.crdt4j.spaces.Spaces;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class MixedServersTest extends DatabaseOfServers {
 
     static Stream<Arguments> releasesAndDatabases() {
-        return withEachDatabase(List.of(ReleasedVersion.last()));
+        return Scale.isFull()
+                ? withEachDatabase(List.of(ReleasedVersion.last()))
+                : Stream.of(Arguments.of(ReleasedVersion.last(), Database.POSTGRESQL));
     }
 
     @Test

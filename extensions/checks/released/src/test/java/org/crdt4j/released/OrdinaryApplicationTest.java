@@ -38,6 +38,7 @@ final class OrdinaryApplicationTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void validWorkIsKept(long seed) {
         FirmStory.run(directory, seed, null, story -> {
             story.work(120);

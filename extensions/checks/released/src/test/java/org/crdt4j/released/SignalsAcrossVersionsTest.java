@@ -55,6 +55,7 @@ final class SignalsAcrossVersionsTest extends DatabaseOfServers {
     }
 
     @Test
+    @Tag("long")
     void releaseThatRunsFirst_hearsAndIsHeard() {
         start(false);
         start(true);

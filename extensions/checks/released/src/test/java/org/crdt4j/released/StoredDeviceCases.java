@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.crdt4j.house.Scale;
 import org.crdt4j.released.JobsApp.Job;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
@@ -63,7 +64,14 @@ abstract class StoredDeviceCases {
 
     static Stream<Arguments> recordings() {
         return ReleasedVersion.since(ReleasedVersion.V0_4_0).stream()
-                .flatMap(release -> Stream.of(SqliteOrigin.values()).map(origin -> Arguments.of(release, origin)));
+                .flatMap(release -> origins(release).map(origin -> Arguments.of(release, origin)));
+    }
+
+    /** The gate opens the files of each release, but only those of the last one as copies too. */
+    private static Stream<SqliteOrigin> origins(ReleasedVersion release) {
+        return Scale.isFull() || release == ReleasedVersion.last()
+                ? Stream.of(SqliteOrigin.values())
+                : Stream.of(SqliteOrigin.UPGRADED_IN_PLACE);
     }
 
     /** Opens {@link #app} on the recorded files of the server and of one user. */
