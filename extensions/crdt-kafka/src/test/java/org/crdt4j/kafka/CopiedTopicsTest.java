@@ -125,7 +125,8 @@ final class CopiedTopicsTest {
     }
 
     @Test
-    void wholeCopy_opensWhole_andGoesOn() throws Exception {
+    @Tag("long")
+    void mirroredLaggingAndOldCopies_open() throws Exception {
         List<ConsumerRecord<byte[], byte[]>> mirrored = fill();
         List<ConsumerRecord<byte[], byte[]>> changes = read(original + ".changes");
         List<ConsumerRecord<byte[], byte[]>> states = read(original + ".states");
@@ -136,7 +137,14 @@ final class CopiedTopicsTest {
             assertEquals((ROUNDS - 1) * EACH, sum(lagging));
         }
 
-        String restored = restore(changes, states);
+        states.forEach(record -> record.headers().remove("s1")); // as 0.2.0 writes them
+        assertWhole(restore(changes, states));
+    }
+
+    @Test
+    void wholeCopy_opensWhole_andGoesOn() throws Exception {
+        fill();
+        String restored = restore(read(original + ".changes"), read(original + ".states"));
         try (KafkaObjects a = open(restored, "a")) {
             add(a, ROUNDS);
             Await.until(() -> a.stats().statesWritten() > 0);
@@ -146,13 +154,20 @@ final class CopiedTopicsTest {
             assertEquals((ROUNDS + 2) * EACH, sum(c));
             assertFalse(c.engine().stateWriter.write(0).isCopy());
         }
-
-        states.forEach(record -> record.headers().remove("s1")); // as 0.2.0 writes them
-        assertWhole(restore(changes, states));
     }
 
     @Test
-    void incompleteCopy_isRefused() throws Exception {
+    void copyWithAGap_isRefused() throws Exception {
+        fill();
+        List<ConsumerRecord<byte[], byte[]>> changes = read(original + ".changes");
+        changes.remove(changes.size() - 2); // of an object that no later change touches
+
+        assertRefused(restore(changes, read(original + ".states")), "lacks changes");
+    }
+
+    @Test
+    @Tag("long")
+    void otherIncompleteCopies_areRefused() throws Exception {
         open(original, "a").close();
         List<ConsumerRecord<byte[], byte[]>> outdated = read(original + ".states");
         fill();
@@ -173,10 +188,6 @@ final class CopiedTopicsTest {
                                 .toList(),
                         states),
                 "lacks changes");
-
-        List<ConsumerRecord<byte[], byte[]>> withGap = new ArrayList<>(changes);
-        withGap.remove(changes.size() - 2); // of an object that no later change touches
-        assertRefused(restore(withGap, states), "lacks changes");
 
         /* the beginning of an aborted bundle, which a mirror takes unless it reads only what is committed */
         ConsumerRecord<byte[], byte[]> last = changes.get(changes.size() - 1);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rides, payments, a feed and a stock in the shards of two instances, which are compared with the ledgers of their events after each step. */
-@Tag("slow")
+@Tag("long")
 final class LedgersOnShardsTest {
 
     private static final Duration STEP = Duration.ofHours(2);

@@ -171,6 +171,7 @@ final class OpenBytesTest {
     }
 
     @Test
+    @Tag("long")
     void heapLimit_closesNothingThatFits_yieldsToListeners_andIsReplacedByOpenBytes() {
         long heap = storeIds();
         try (KafkaObjects fitting = withHeapLimit(heap * 11 / 10).open();

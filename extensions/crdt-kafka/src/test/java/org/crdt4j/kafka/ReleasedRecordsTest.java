@@ -27,15 +27,12 @@ final class ReleasedRecordsTest {
 
     @ParameterizedTest
     @LiveReleases(since = ReleasedVersion.V0_2_0)
+    @Tag("long")
     void statesAndChangesOfARelease_areRead(ReleasedVersion release) throws Exception {
         try (AnyInstance old = opened(release.start(AnyInstance.class, InstanceProgram.class), "old")) {
             writeStatesAndChanges(old);
             try (AnyInstance today = opened(new InstanceProgram(), "today")) {
-                Await.equal(old.values(), today::values);
-                Engine engine = ((KafkaObjects) today.objects()).engine();
-                Marker ofRelease = engine.clients.reading(reader ->
-                        new LogReader(reader, engine.layout, 0).newestMarker().marker());
-                assertFalse(ofRelease.isCopy());
+                assertHasRead(today, old);
             }
         }
     }
@@ -46,7 +43,7 @@ final class ReleasedRecordsTest {
         try (AnyInstance old = opened(release.start(AnyInstance.class, InstanceProgram.class), "old")) {
             writeStatesAndChanges(old);
             try (AnyInstance today = opened(new InstanceProgram(), "today")) {
-                Await.equal(old.values(), today::values);
+                assertHasRead(today, old);
                 today.change(3, CHANGES);
                 Await.equal(today.values(), old::values);
                 Engine engine = ((KafkaObjects) today.objects()).engine();
@@ -56,6 +53,14 @@ final class ReleasedRecordsTest {
                 }
             }
         }
+    }
+
+    private static void assertHasRead(AnyInstance today, AnyInstance old) {
+        Await.equal(old.values(), today::values);
+        Engine engine = ((KafkaObjects) today.objects()).engine();
+        Marker ofRelease = engine.clients.reading(
+                reader -> new LogReader(reader, engine.layout, 0).newestMarker().marker());
+        assertFalse(ofRelease.isCopy());
     }
 
     private void writeStatesAndChanges(AnyInstance old) throws Exception {

@@ -47,6 +47,20 @@ final class ShardLifeCycleTest extends LifeCycleContract {
         return new Instance(builder.open());
     }
 
+    @Override
+    @Test
+    @Tag("long")
+    void snapshot_ofAQuietPart_lacksWhatIsForgotten() throws Exception {
+        super.snapshot_ofAQuietPart_lacksWhatIsForgotten();
+    }
+
+    @Override
+    @Test
+    @Tag("long")
+    void unloaded_whileFormsAreOpen_losesNoChangeInPlace() {
+        super.unloaded_whileFormsAreOpen_losesNoChangeInPlace();
+    }
+
     @SuppressWarnings("ArrayRecordComponent")
     record Scan(byte[] pixels) {}
 

@@ -20,13 +20,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.house.Scale;
 import org.crdt4j.kafka.Faults.Step;
 import org.crdt4j.op.OpPnCounter;
 import org.crdt4j.threads.ThreadStarts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An instance works fully again after a lack of heap or threads, or says that it does not. */
@@ -88,8 +89,16 @@ final class ShardShortageTest {
         };
     }
 
+    static List<Step> stepsOfReading() {
+        return Scale.isFull() ? List.of(Step.FETCHED, Step.DECODING, Step.JOINING) : List.of(Step.JOINING);
+    }
+
+    static List<Step> stepsOfWriting() {
+        return Scale.isFull() ? List.of(Step.SENDING, Step.ACKNOWLEDGED) : List.of(Step.ACKNOWLEDGED);
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"FETCHED", "DECODING", "JOINING"})
+    @MethodSource("stepsOfReading")
     void interruptedReading_skipsNoChange_repeatsNone_andKeepsOwnChangesAndListeners(Step step) throws Exception {
         try (KafkaObjects shop = builder("shop").open();
                 KafkaObjects other = builder("other").open()) {
@@ -140,7 +149,7 @@ final class ShardShortageTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SENDING", "ACKNOWLEDGED"})
+    @MethodSource("stepsOfWriting")
     void brokenProducer_isReplaced_andEachChangeIsStoredOnce(Step step) throws Exception {
         try (KafkaObjects shop = builder("shop").open()) {
             assertEquals(0, sold(shop));

@@ -23,6 +23,7 @@ final class SharedBroker {
             LocalBroker broker = new LocalBroker(Map.of(
                     "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                     "allow.everyone.if.no.acl.found", "true",
+                    "controller.quorum.append.linger.ms", "0", // each new topic and producer waits for the controller
                     "create.topic.policy.class.name", SurroundingsTest.ManagedService.class.getName()));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> close(broker)));
             return broker;

@@ -412,9 +412,7 @@ final class StatesTest {
         try (KafkaObjects a = builder("a").open();
                 KafkaObjects b = builder("b").open()) {
             assertEquals(0, b.<String>set("set").size());
-            Set<String> elements = IntStream.range(0, 40_000)
-                    .mapToObj(number -> "a rather long element with the number " + number)
-                    .collect(Collectors.toSet());
+            Set<String> elements = LargeSet.elements();
             a.<String>set("set").add("before");
             a.<String>set("set").addAll(elements);
             a.<String>set("set").remove("before");

@@ -33,12 +33,12 @@ final class TopicHistoriesTest {
 
     @Test
     void replicas_countEachRecordOnce() {
-        play(Scale.seeds(10, 100), false, Fault.NONE);
+        play(Scale.seeds(3, 100), false, Fault.NONE);
     }
 
     @Test
     void spaces_countEachRecordOnce() {
-        play(Scale.seeds(2, 20), true, Fault.NONE);
+        play(Scale.seeds(1, 20), true, Fault.NONE);
     }
 
     @ParameterizedTest

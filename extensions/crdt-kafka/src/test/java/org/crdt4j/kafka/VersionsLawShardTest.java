@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two versions of an application share a shard, and both write its states. */
-@Tag("slow")
+@Tag("long")
 final class VersionsLawShardTest {
 
     private final String name = SharedBroker.name();

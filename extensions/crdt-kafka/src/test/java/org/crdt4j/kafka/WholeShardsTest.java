@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -162,9 +161,7 @@ final class WholeShardsTest {
     @Test
     void copyToAMultiple_takesAllTypes() {
         String more = SharedBroker.name();
-        Set<String> large = IntStream.range(0, 30_000)
-                .mapToObj(number -> "an element of a large set with the number " + number)
-                .collect(Collectors.toSet());
+        Set<String> large = LargeSet.elements();
         try (KafkaObjects a = builder(name, "a", 2).open()) {
             fill(a);
             a.stageRegister("1/stage", "order", STAGES).advance("paid");
