@@ -96,8 +96,14 @@ final class SslBundleTest {
     private static KeyStore keys(Path file) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC",
+                "-storetype",
+                "JKS", // PKCS12 derives its keys from the password, which is slow on purpose
                 "-keystore",
                 file.toString(),
+                "-keypass",
+                PASSWORD,
                 "-storepass",
                 PASSWORD));
         command.addAll(List.of(

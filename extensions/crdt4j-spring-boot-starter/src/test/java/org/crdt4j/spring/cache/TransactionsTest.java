@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -242,7 +243,7 @@ final class TransactionsTest {
     @Test
     @Tag("slow")
     void randomTransactions_readTheirWritesAndLeaveOthersTheCommittedValues() {
-        for (int seed = 0; seed < 100; seed++) {
+        for (int seed = 0; seed < Scale.of(10, 100); seed++) {
             cache.clear();
             new Story(seed).transaction(0);
         }
