@@ -31,6 +31,9 @@ final class AndroidApi {
             "java/lang/RuntimeException",
             new String[0]);
 
+    private static final List<String> PLATFORM_PACKAGES =
+            List.of("java/", "javax/", "jdk/", "sun/", "com/sun/", "android/");
+
     private final Map<String, Clazz> platform;
     private final Map<String, Optional<Clazz>> libraries = new HashMap<>();
     private final Set<String> desugared = Set.copyOf(Lines.of("desugared.txt"));
@@ -44,8 +47,12 @@ final class AndroidApi {
     }
 
     static boolean isOfPlatform(String type) {
-        return Stream.of("java/", "javax/", "jdk/", "sun/", "com/sun/", "android/")
-                .anyMatch(type::startsWith);
+        for (String prefix : PLATFORM_PACKAGES) { // a stream would take a large part of the time of a scan
+            if (type.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean hasType(String type) {

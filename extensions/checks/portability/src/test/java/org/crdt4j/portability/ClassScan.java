@@ -4,6 +4,7 @@ package org.crdt4j.portability;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -22,6 +23,9 @@ import org.objectweb.asm.tree.TypeInsnNode;
 
 /** Finds what one class file uses and Android lacks: types, also in descriptors, members, and upcasts to a type that is no supertype there. */
 final class ClassScan {
+
+    private static final Pattern LAMBDA = Pattern.compile("^lambda\\$(.*)\\$\\d+$");
+    private static final Pattern UNICODE_PROPERTY = Pattern.compile("\\\\[pP]\\{Is");
 
     private final AndroidApi api;
     private final ClassNode node = new ClassNode();
@@ -50,7 +54,7 @@ final class ClassScan {
     }
 
     private void method(MethodNode method) {
-        member = "#" + method.name.replaceFirst("^lambda\\$(.*)\\$\\d+$", "$1");
+        member = "#" + LAMBDA.matcher(method.name).replaceFirst("$1");
         type(Type.getType(method.desc));
         method.exceptions.forEach(this::type);
         method.tryCatchBlocks.stream().filter(block -> block.type != null).forEach(block -> type(block.type));
@@ -88,7 +92,8 @@ final class ClassScan {
             type(type);
         } else if (constant instanceof Handle handle) {
             member(handle.getOwner(), handle.getName(), handle.getDesc());
-        } else if (constant instanceof String text && text.matches("(?s).*\\\\[pP]\\{Is.*")) {
+        } else if (constant instanceof String text
+                && UNICODE_PROPERTY.matcher(text).find()) {
             report("a regular expression with \\p{Is...}");
         }
     }
