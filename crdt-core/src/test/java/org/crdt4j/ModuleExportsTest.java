@@ -3,10 +3,6 @@ package org.crdt4j;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.ModuleDescriptor;
@@ -32,13 +28,11 @@ final class ModuleExportsTest {
             "org.crdt4j.threads");
 
     @Test
-    void exports_areThePackagesWithPublicTypesButTheInnerOnes() throws IOException {
-        Set<String> expected = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(HouseRulesTest.ROOT).stream()
-                        .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
-                        .map(JavaClass::getPackageName)
-                        .filter(name -> !INNER.contains(name) && !name.startsWith("org.crdt4j.replica."))
-                        .collect(Collectors.toCollection(TreeSet::new));
+    void exports_areThePackagesWithPublicTypesButTheInnerOnes() throws IOException, ClassNotFoundException {
+        Set<String> expected = CoreClasses.publicTypes().stream()
+                .map(Class::getPackageName)
+                .filter(name -> !INNER.contains(name) && !name.startsWith("org.crdt4j.replica."))
+                .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(expected, exportsOfTheModule());
     }
 

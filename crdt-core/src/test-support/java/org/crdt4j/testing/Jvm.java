@@ -21,7 +21,7 @@ public final class Jvm {
         return new Jvm(main);
     }
 
-    /** Adds options of the JVM, such as {@code -Xmx64m}. */
+    /** Adds options of the JVM, such as {@code -Xmx64m}. Unless one of them names a collector, the process has the serial one. */
     public Jvm options(String... more) {
         options.addAll(List.of(more));
         return this;
@@ -38,6 +38,10 @@ public final class Jvm {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
+        // This collector starts fastest and has no threads of its own. A JVM refuses two collectors.
+        if (options.stream().noneMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
+            command.add("-XX:+UseSerialGC");
+        }
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);

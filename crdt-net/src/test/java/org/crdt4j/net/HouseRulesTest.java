@@ -20,10 +20,11 @@ import java.util.Map;
 import java.util.Set;
 import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.Impurity;
+import org.crdt4j.house.OwnPackage;
 import org.crdt4j.house.ThreadRules;
 
 /** The architecture rules of the network module; {@link HouseRulesCatchTest} shows that each can fail. */
-@AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(locations = OwnPackage.class, importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("slow")
 final class HouseRulesTest {
     static final String ROOT = "org.crdt4j.net";

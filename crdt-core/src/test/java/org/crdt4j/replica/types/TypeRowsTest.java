@@ -4,14 +4,13 @@ package org.crdt4j.replica.types;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.crdt4j.CoreClasses;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeVariable;
@@ -91,15 +90,12 @@ final class TypeRowsTest {
 
     @Test
     @Tag("slow")
-    void eachPublicClassOfObjects_hasARow() {
-        Set<Class<?>> classes = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.crdt4j").stream()
-                        .filter(type -> type.isAssignableTo(Crdt.class)
-                                && !type.getPackageName().contains(".replica"))
-                        .filter(type ->
-                                type.getModifiers().containsAll(Set.of(JavaModifier.PUBLIC, JavaModifier.FINAL)))
-                        .map(JavaClass::reflect)
-                        .collect(Collectors.toSet());
+    void eachPublicClassOfObjects_hasARow() throws IOException, ClassNotFoundException {
+        Set<Class<?>> classes = CoreClasses.publicTypes().stream()
+                .filter(type -> Crdt.class.isAssignableFrom(type)
+                        && !type.getPackageName().contains(".replica"))
+                .filter(type -> Modifier.isFinal(type.getModifiers()))
+                .collect(Collectors.toSet());
         TypeRows.ROWS.all().forEach(row -> classes.remove(row.objects()));
 
         // The application defines the lattice of a variable, and a field only forwards to the object in it.

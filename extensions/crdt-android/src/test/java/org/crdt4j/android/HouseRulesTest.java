@@ -10,10 +10,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import org.crdt4j.house.CommonRules;
+import org.crdt4j.house.OwnPackage;
 import org.crdt4j.house.ThreadRules;
 
 /** The rules of this module. The tests of its store need Android's SQLite, and are in {@code extensions/checks/android}. */
-@AnalyzeClasses(packages = "org.crdt4j.android", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(locations = OwnPackage.class, importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("slow")
 final class HouseRulesTest {
 

@@ -6,10 +6,11 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.crdt4j.house.OwnPackage;
 import org.crdt4j.house.ThreadRules;
 
 /** The rules of this module. */
-@AnalyzeClasses(packages = "org.crdt4j.spring", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(locations = OwnPackage.class, importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("slow")
 final class HouseRulesTest {
 

@@ -7,9 +7,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,10 +19,8 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.Transaction;
 
-/** After the dot, an IDE offers only what users may call. */
-@AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
-@ArchTag("slow")
-final class CodeCompletionTest {
+/** After the dot, an IDE offers only what users may call. {@link HouseRulesTest} runs these rules on the classes that it has imported. */
+final class CodeCompletionRules {
 
     @ArchTest
     void replica_offersOneInternalMethod(JavaClasses core) {
