@@ -39,7 +39,7 @@ class ExtremesTest {
 
     /* ten million take a heap of 5 GiB: the profile `thorough` asks for them */
     private static final int ELEMENTS = Scale.size(1_000_000);
-    private static final int REPLICAS = 10_000;
+    private static final int REPLICAS = Scale.isFull() ? 10_000 : 2_000;
     private static final double OTHER_NAN = Double.longBitsToDouble(0x7FF8_0000_0000_0001L);
 
     private static ReplicaContext context(long replica) {
@@ -150,7 +150,7 @@ class ExtremesTest {
     }
 
     @Test
-    void objectsOfTenThousandReplicas() {
+    void objectsOfThousandsOfReplicas() {
         PnCounter counter = new PnCounter(context(REPLICAS + 1));
         AddWinsSet<Integer> set = new AddWinsSet<>(context(REPLICAS + 1));
         for (int replica = 1; replica <= REPLICAS; replica++) {

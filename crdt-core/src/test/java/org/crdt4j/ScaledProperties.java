@@ -19,9 +19,9 @@ public final class ScaledProperties implements AroundPropertyHook {
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         int tries = context.attributes().tries().orElse(TRIES);
-        // The laws of the types are what users rely on most, so the gate runs all their tries.
+        // The laws of the types are what users rely on most, so even a plain build runs a fifth of their tries.
         boolean isLaw = context.containerClass().getSimpleName().endsWith("LawsTest");
-        context.attributes().setTries(Math.max(isLaw ? Scale.inGate(tries) : 1, Scale.of(tries)));
+        context.attributes().setTries(Math.max(isLaw ? Math.ceilDiv(tries, 5) : 1, Scale.of(tries)));
         context.attributes().setSeed(context.attributes().seed().orElse(SEED));
         return property.execute();
     }

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 final class TidyTest {
     private static final String LICENCE = "// SPDX-License-Identifier: Apache-2.0";
     // Built from halves, or this file would break its own rule.
-    private static final Pattern UNFINISHED = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|X" + "XX)\\b");
+    private static final List<String> MARKS = List.of("TO" + "DO", "FIX" + "ME", "X" + "XX");
+    private static final Pattern UNFINISHED = Pattern.compile("\\b(" + String.join("|", MARKS) + ")\\b");
     private static final Pattern SLEEP = Pattern.compile("\\b(Thread|TimeUnit\\.\\w+)\\." + "sleep\\(");
     private static final Path MAIN = Path.of("src", "main", "java");
     private static final Path TEST = Path.of("src", "test");
@@ -71,14 +72,19 @@ final class TidyTest {
             complaints.add("the first line is not " + LICENCE);
         }
         for (int i = 0; i < lines.size(); i++) {
-            if (UNFINISHED.matcher(lines.get(i)).find()) {
+            if (has(lines.get(i), MARKS, UNFINISHED)) {
                 complaints.add("line " + (i + 1) + ": finish it, or write an issue");
             }
-            if (isTest && SLEEP.matcher(lines.get(i)).find()) {
+            if (isTest && has(lines.get(i), List.of("sleep"), SLEEP)) {
                 complaints.add("line " + (i + 1) + ": wait for an event or use virtual time, do not sleep");
             }
         }
         return complaints;
+    }
+
+    /* A search for a plain word is many times faster than a pattern that begins at a word boundary. */
+    private static boolean has(String line, List<String> words, Pattern pattern) {
+        return words.stream().anyMatch(line::contains) && pattern.matcher(line).find();
     }
 
     private static boolean isTest(Path source) {

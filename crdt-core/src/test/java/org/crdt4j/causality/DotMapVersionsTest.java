@@ -93,7 +93,7 @@ class DotMapVersionsTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Scale.of(12));
+        return LongStream.range(0, Scale.of(1, 12));
     }
 
     @ParameterizedTest(name = "seed {0}")

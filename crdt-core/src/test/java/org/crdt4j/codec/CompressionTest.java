@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CompressionTest {
 
     private static final long SEED = 20_261_123;
-    private static final int DAMAGED = Scale.of(200);
+    private static final int DAMAGED = Scale.of(20, 200);
     private static final Codec PLAIN = TypeCase.codec();
     private static final Codec COMPRESSED = PLAIN.compressed();
     private static final WireFormat<Object> VALUE = WireFormat.value();

@@ -139,7 +139,7 @@ final class MergeIntoTest {
     @ParameterizedTest
     @MethodSource("kinds")
     <T extends Crdt<?, ?> & Mergeable<T>> void randomHistory_givesTheSameValuesOrderReportsAndBytes(Kind<T> kind) {
-        for (long seed : Scale.seeds(15)) {
+        for (long seed : Scale.seeds(2, 15)) {
             Random random = new Random(seed);
             List<T> copies = IntStream.range(0, 3)
                     .mapToObj(id -> kind.type().create(writer(id)))
@@ -181,7 +181,7 @@ final class MergeIntoTest {
     @MethodSource("kinds")
     <T extends Crdt<?, ?> & Mergeable<T>> void damagedBytes_areTreatedAsByLoading_unlessOnlyAKnownKeyIsDamaged(
             Kind<T> kind) {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             Random random = new Random(seed);
             T mine = kind.type().create(writer(1));
             change(kind, mine, 150, random);

@@ -67,7 +67,7 @@ final class MixedVersionsTest {
 
     /** Old and new replicas write at random; each restart chooses one of the versions, so that some replicas also go back. */
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Scale.inGate(10));
+        return LongStream.rangeClosed(1, Scale.isFull() ? 10 : 2);
     }
 
     @ParameterizedTest

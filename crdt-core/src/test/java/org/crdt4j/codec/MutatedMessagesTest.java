@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class MutatedMessagesTest {
 
     private static final long SEED = 20_260_101;
-    private static final int MUTATIONS = Scale.of(5_000);
+    private static final int MUTATIONS = Scale.of(500, 5_000);
     private static final Codec CODEC = TypeCase.codec();
 
     static List<TypeCase<?, ?>> types() {

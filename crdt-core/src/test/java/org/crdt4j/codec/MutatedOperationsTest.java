@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class MutatedOperationsTest {
 
     private static final long SEED = 20_260_202;
-    private static final int MUTATIONS = Scale.of(2_000);
+    private static final int MUTATIONS = Scale.of(200, 2_000);
     private static final Codec CODEC = TypeCase.codec();
     private static final HybridTimestamp NOW =
             HybridTimestamp.of(Instant.parse("2026-01-01T00:00:01Z").toEpochMilli(), 0);

@@ -63,7 +63,7 @@ class OpReplicaLawsTest {
 
     private static <T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> void check(
             OperationCase<T, O, S> type, boolean compacts) {
-        for (int seed = 0; seed < Scale.of(30); seed++) {
+        for (int seed = 0; seed < Scale.of(3, 30); seed++) {
             Run<T, O, S> run = new Run<>(type, new Random(seed));
             assertDoesNotThrow(() -> run.run(compacts), "seed " + seed);
         }
@@ -73,7 +73,7 @@ class OpReplicaLawsTest {
     @MethodSource("types")
     <T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> void operationsOfAJoinedState_countOnceOrAreRefused(
             OperationCase<T, O, S> type) {
-        for (int seed = 0; seed < Scale.of(20); seed++) {
+        for (int seed = 0; seed < Scale.of(2, 20); seed++) {
             var history = type.history(new Random(seed), 20);
             T expected = type.type().create();
             var joiner = new OpReplica<>(type.type().create(), ReplicaId.of(9), new HybridClock(() -> START));

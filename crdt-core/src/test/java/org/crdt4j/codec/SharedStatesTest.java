@@ -38,7 +38,7 @@ class SharedStatesTest {
     @MethodSource("types")
     <T extends Crdt<D, ?>, D extends Delta<D>> void joiningAState_writesNothingIntoIt(TypeCase<T, D> type)
             throws IllegalAccessException {
-        for (int seed = 0; seed < Scale.of(5); seed++) {
+        for (int seed = 0; seed < Scale.of(1, 5); seed++) {
             TypeCase.History<T, D> history = type.history(new Random(seed), STEPS);
             List<D> shared = new ArrayList<>(history.deltas());
             history.objects().forEach(object -> shared.add(object.state()));

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TreeBytesTest {
 
     private static final long SEED = 20_260_102;
-    private static final int MUTATIONS = Scale.of(2_500);
+    private static final int MUTATIONS = Scale.of(250, 2_500);
     private static final Codec CODEC = TypeCase.codec();
     private static final ReplicaId ALICE = new ReplicaId(0xA11CEL, 0);
     private static final ReplicaId BOB = new ReplicaId(0xB0BL, 2);
@@ -209,7 +209,7 @@ final class TreeBytesTest {
     void deepTree_isWrittenAndRead() {
         var alice = replica(ALICE);
         alice.update(tree -> tree.addTop(0));
-        int levels = Scale.inGate(20_000);
+        int levels = Scale.isFull() ? 20_000 : 4_000;
         for (int depth = 1; depth < levels; depth++) {
             int parent = depth - 1;
             alice.update(tree -> tree.add(parent + 1, parent));

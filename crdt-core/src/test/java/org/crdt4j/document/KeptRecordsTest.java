@@ -172,7 +172,7 @@ final class KeptRecordsTest extends TwoWriters {
     @Test
     void afterAnyChanges_aReadEqualsThatOfANewReplica() {
         bothHave(Album.of(20));
-        for (int seed = 0; seed < Scale.of(200); seed++) {
+        for (int seed = 0; seed < Scale.of(20, 200); seed++) {
             Random random = new Random(seed * 7919L);
             ReplicatedDocument album = random.nextInt(3) == 0 ? ann : bob;
             album.update(it -> changeAtRandom(it, random));

@@ -75,7 +75,7 @@ class ListsByIdLawsTest {
 
     @Test
     void writesReadBack_itemsAreWhole_andAllUsersAgree() {
-        for (int seed = 0; seed < Scale.of(40); seed++) {
+        for (int seed = 0; seed < Scale.of(4, 40); seed++) {
             try {
                 playWithRemovals(new Random(seed));
             } catch (AssertionError | RuntimeException failure) {
@@ -199,7 +199,7 @@ class ListsByIdLawsTest {
 
     @Test
     void itemThatIsNotRemoved_keepsEveryNoteAndTick_whateverIsMovedOrStale() {
-        for (int seed = 0; seed < Scale.of(30); seed++) {
+        for (int seed = 0; seed < Scale.of(3, 30); seed++) {
             try {
                 playWithStaleCopies(new Random(seed));
             } catch (AssertionError | RuntimeException failure) {

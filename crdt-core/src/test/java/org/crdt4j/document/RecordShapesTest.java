@@ -148,7 +148,7 @@ final class RecordShapesTest {
     void lawsHold(Class<?> type) {
         RecordLaws laws = RecordLaws.of(type)
                 .codec(Codec.builder().register(Alike.class, 100).build());
-        for (int seed = 0; seed < Scale.of(100); seed++) {
+        for (int seed = 0; seed < Scale.of(10, 100); seed++) {
             laws.check(seed);
         }
     }

@@ -26,7 +26,7 @@ class FaultCatalogueTest {
     @ParameterizedTest
     @EnumSource(Family.class)
     void withoutFault_allLawsHold(Family family) {
-        assertDoesNotThrow(() -> laws(family, Fault.NONE).checkAll(FIRST_SEED, Scale.of(20)));
+        assertDoesNotThrow(() -> laws(family, Fault.NONE).checkAll(FIRST_SEED, Scale.of(2, 20)));
     }
 
     static Stream<Fault> faults() {

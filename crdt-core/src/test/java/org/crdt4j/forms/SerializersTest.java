@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
@@ -34,6 +35,7 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.house.Scale;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.replica.types.BuiltinTypes;
@@ -45,7 +47,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Objects, states, deltas and operations of every built-in type survive the serializers of an application. */
@@ -54,14 +57,21 @@ class SerializersTest {
     @TempDir
     Path folder;
 
-    /* The jars that are left out select Kryo 5, the Kryo 4 of Spark, or neither. */
+    /* The jars that are left out select the Kryo 4 of Spark, no Kryo, or the Kryo 5 that all other tests have. */
+    static Stream<Arguments> classPaths() {
+        return Stream.of(
+                        Arguments.of("kryo-5.*", "3", Scale.isFull() ? "kryo kryo-registered" : "kryo"),
+                        Arguments.of(
+                                "(kryo|jackson)-.*",
+                                "4",
+                                Scale.isFull() ? "java versioned versioned-registered" : "java versioned"),
+                        Arguments.of("kryo-shaded.*", "2", "kryo kryo-registered"))
+                .limit(Scale.isFull() ? 3 : 2);
+    }
+
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({
-        "kryo-shaded.*, 2, kryo kryo-registered",
-        "kryo-5.*, 3, kryo kryo-registered",
-        "(kryo|jackson)-.*, 4, java versioned versioned-registered"
-    })
+    @MethodSource("classPaths")
     void everyType_reachesAnotherProcess(String leftOut, String seed, String hosts) throws Exception {
         List<String> jars =
                 new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
@@ -70,6 +80,7 @@ class SerializersTest {
             List<String> command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:TieredStopAtLevel=1",
+                    "-XX:+UseSerialGC",
                     "-Xmx256m",
                     "-cp",
                     String.join(File.pathSeparator, jars),

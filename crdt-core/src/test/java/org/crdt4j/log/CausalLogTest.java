@@ -216,7 +216,7 @@ class CausalLogTest {
 
     @Test
     void settledPosts_areNotChangedByEventsAtOrAfterTheWatermark() {
-        for (int seed = 0; seed < Scale.of(100); seed++) {
+        for (int seed = 0; seed < Scale.of(10, 100); seed++) {
             Random random = new Random(seed);
             List<CausalLog<String>> logs = List.of(log(1), log(2), log(3));
             act(logs, random, 0);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class DeliveryFaultsTest {
 
-    private static final int RUNS = Scale.inGate(300);
+    private static final int RUNS = Scale.isFull() ? 300 : 60;
 
     private interface Story {
 

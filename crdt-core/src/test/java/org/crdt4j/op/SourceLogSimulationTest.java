@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every event of a log counts once, at every consumer; the test detects faulty consumers. */
 final class SourceLogSimulationTest {
 
-    private static final long[] SEEDS = Scale.seeds(15);
+    private static final long[] SEEDS = Scale.seeds(2, 15);
 
     @Test
     void redeliveredReorderedRebalanced_countsEachEventOnce() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.lang.reflect.InvocationTargetException;
@@ -41,6 +42,11 @@ import org.junit.jupiter.api.function.Executable;
 final class UnappliedOperationsTest {
     private static final Instant PAST = Instant.parse("2020-01-01T00:00:00Z");
     private static final SourceId EVENT = new SourceId("sales", 0, 0);
+
+    private static final JavaClasses IMPORTED = new ClassFileImporter()
+            .importClasses(BuiltinTypes.operationBased().stream()
+                    .map(type -> type.create().getClass())
+                    .toArray(Class<?>[]::new));
 
     private static final Map<Class<?>, Object> ARGUMENTS = Map.of(
             int.class,
@@ -80,8 +86,7 @@ final class UnappliedOperationsTest {
         assertNotEquals(List.of(), mutators, "No method of " + objects + " is known to return an operation.");
         // Reflection does not see this annotation, which is only in the class file.
         List<String> names = mutators.stream().map(Method::getName).toList();
-        var imported = new ClassFileImporter().importClass(objects);
-        imported.getAllMethods().stream()
+        IMPORTED.get(objects).getAllMethods().stream()
                 .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
                 .filter(method -> method.isAnnotatedWith(CheckReturnValue.class))
                 .forEach(method -> assertTrue(names.contains(method.getName()), method::toString));

@@ -30,6 +30,7 @@ import org.crdt4j.document.Document;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.flag.GrowOnlyFlag;
+import org.crdt4j.house.Scale;
 import org.crdt4j.log.CausalLog;
 import org.crdt4j.log.Reservations;
 import org.crdt4j.map.ExpiringMap;
@@ -223,7 +224,7 @@ class AuditLockTest {
     @ParameterizedTest
     @MethodSource("kinds")
     void objectOfAnyType_isReadWithoutTheLock(Kind<?, ?, ?> kind) {
-        checkAtSizes(kind, 128, 129, 19_000, 21_000);
+        checkAtSizes(kind, Scale.isFull() ? new int[] {128, 129, 19_000, 21_000} : new int[] {128, 129, 21_000});
     }
 
     /* Objects of more than 100,000 elements are left out. */

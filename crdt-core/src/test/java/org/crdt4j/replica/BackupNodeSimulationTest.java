@@ -40,7 +40,7 @@ final class BackupNodeSimulationTest {
 
     @Test
     void exportsAndAnswersOfABackupNode_areWholeOrFail(@TempDir Path folder) {
-        for (long seed : Scale.seeds(100)) {
+        for (long seed : Scale.seeds(10, 100)) {
             try {
                 new Run(seed, folder.resolve("night.crdt")).run();
             } catch (RuntimeException | AssertionError failure) {

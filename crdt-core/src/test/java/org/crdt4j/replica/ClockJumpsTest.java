@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClockJumpsTest {
 
-    private static final int SCHEDULES = Scale.of(200);
+    private static final int SCHEDULES = Scale.of(20, 200);
     private static final int SITES = 3;
     private static final long DAY_MILLIS = 86_400_000;
 

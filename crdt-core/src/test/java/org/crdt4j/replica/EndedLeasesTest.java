@@ -59,7 +59,7 @@ final class EndedLeasesTest {
     @ValueSource(ints = {0, 1, 2})
     void readersAndListeners_followTheModel(int maps) {
         depth = maps;
-        for (int seed = 0; seed < Scale.of(30); seed++) {
+        for (int seed = 0; seed < Scale.of(3, 30); seed++) {
             Random random = new Random(seed);
             assertDoesNotThrow(() -> play(random), "seed " + seed);
         }

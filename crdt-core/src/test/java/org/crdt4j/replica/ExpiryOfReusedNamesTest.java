@@ -209,7 +209,7 @@ final class ExpiryOfReusedNamesTest {
 
     @Test
     void cartsOfAShopWithRestarts_neitherComeBackNorGoEarly() {
-        for (int seed = 0; seed < Scale.of(6); seed++) {
+        for (int seed = 0; seed < Scale.of(1, 6); seed++) {
             new ExpiryOfReusedNamesTest().runShop(seed);
         }
     }

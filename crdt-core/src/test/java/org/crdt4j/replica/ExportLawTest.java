@@ -38,7 +38,7 @@ final class ExportLawTest {
     private boolean hasTransactions;
 
     static LongStream seeds() {
-        return LongStream.range(0, Scale.of(30));
+        return LongStream.range(0, Scale.of(3, 30));
     }
 
     private ReplicaBuilder builder() {

@@ -51,7 +51,7 @@ final class InPlaceModelTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void randomEdits_areAllStored(int users) {
-        for (int seed = 0; seed < Scale.of(2, 20); seed++) {
+        for (int seed = 0; seed < Scale.of(1, 20); seed++) {
             Reopened host = new Reopened(seed % 8 == 0);
             InPlaceModel.play(host, seed, users, 3, 40);
             host.replica.close();

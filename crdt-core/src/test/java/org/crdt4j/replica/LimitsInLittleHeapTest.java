@@ -34,6 +34,7 @@ import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeByKey;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.house.Scale;
 import org.crdt4j.op.CausalDelivery;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.sequence.AllAuthors;
@@ -51,6 +52,7 @@ class LimitsInLittleHeapTest {
     private static final int FEW_MEGABYTES = 8;
     private static final String ONE_CALL = "a sixteenth of the heap";
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Upload(String name, byte[] content) {}
 
     record Album(
@@ -63,7 +65,7 @@ class LimitsInLittleHeapTest {
     void eachLimit_refusesCheaply() throws Exception {
         Process child = Jvm.of(LimitsInLittleHeapTest.class)
                 .options("-Xmx256m", "-XX:+UseG1GC")
-                .process()
+                .process(String.valueOf(Scale.isFull()))
                 .redirectErrorStream(true)
                 .start();
         try {
@@ -78,14 +80,17 @@ class LimitsInLittleHeapTest {
     public static void main(String[] arguments) {
         values();
         names();
-        transactions();
         largeCalls();
-        largeTexts();
-        largeRecords();
-        operationAndListeners();
         messages();
         otherLimits();
         waitingOperations();
+        // A full build also reaches the same limits in other ways.
+        if (Boolean.parseBoolean(arguments[0])) {
+            transactions();
+            largeTexts();
+            largeRecords();
+            operationAndListeners();
+        }
     }
 
     private static void values() {

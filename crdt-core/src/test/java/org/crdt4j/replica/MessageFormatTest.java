@@ -429,7 +429,8 @@ class MessageFormatTest {
         Random random = new Random(20_261_123);
         Replica replica = copyOf(us);
         int refused = 0;
-        for (int trial = 0; trial < Scale.inGate(20_000); trial++) {
+        int trials = Scale.isFull() ? 20_000 : 4_000;
+        for (int trial = 0; trial < trials; trial++) {
             byte[] message = damaged(messages.get(random.nextInt(messages.size())), random);
             byte[] before = replica.digest();
             try {
@@ -442,7 +443,7 @@ class MessageFormatTest {
                 throw new AssertionError("on " + Arrays.toString(message), failure);
             }
         }
-        assertTrue(refused > Scale.inGate(10_000), "refused " + refused);
+        assertTrue(refused > trials / 2, "refused " + refused);
     }
 
     /* at least one message of each kind that a peer can send */

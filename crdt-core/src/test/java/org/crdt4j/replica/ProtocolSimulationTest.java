@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ProtocolSimulationTest {
 
-    private static final long[] SEEDS = Scale.seeds(125);
-    private static final long[] SEEDS_WITH_BACKUPS = Scale.seeds(50);
+    private static final long[] SEEDS = Scale.seeds(13, 125);
+    private static final long[] SEEDS_WITH_BACKUPS = Scale.seeds(5, 50);
     private static final long BROKEN_SCHEDULES = 600;
     private static final SyncRules RULES = new SyncRules();
 
@@ -78,7 +78,7 @@ class ProtocolSimulationTest {
     @Test
     @Tag("slow")
     void writesAndRemovals_holdAgainstAllThatTheyHaveSeen_whileClocksJump() {
-        for (long seed : Scale.seeds(40)) {
+        for (long seed : Scale.seeds(4, 40)) {
             try {
                 ProtocolSimulation.runJumpingClocks(seed);
             } catch (RuntimeException failure) {
@@ -89,7 +89,7 @@ class ProtocolSimulationTest {
 
     @Test
     void deltasSince_bringAllThatAPeerLacks_inAnySchedule() {
-        for (long seed : Scale.seeds(15)) {
+        for (long seed : Scale.seeds(2, 15)) {
             try {
                 ProtocolSimulation.runDeltas(seed);
             } catch (RuntimeException failure) {
@@ -101,7 +101,7 @@ class ProtocolSimulationTest {
     @Test
     @Tag("slow")
     void objectsWithATimeToLive_convergeAndExpireOnTime_inAnySchedule() {
-        long[] seeds = Scale.seeds(25);
+        long[] seeds = Scale.seeds(3, 25);
         int expired = 0;
         for (long seed : seeds) {
             try {

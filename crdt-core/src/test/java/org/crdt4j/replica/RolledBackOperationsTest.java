@@ -148,7 +148,7 @@ final class RolledBackOperationsTest {
 
     @Test
     void anyHistoryWithRollbacks_showsATransactionTheStateOfItsReplica() {
-        for (int seed = 0; seed < Scale.of(10); seed++) {
+        for (int seed = 0; seed < Scale.of(1, 10); seed++) {
             for (Subject<?, ?, ?, ?> subject : SUBJECTS) {
                 runHistory(subject, seed);
             }

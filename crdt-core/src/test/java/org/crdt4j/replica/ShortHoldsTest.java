@@ -21,6 +21,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.house.Scale;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpCausalLog;
@@ -140,7 +141,10 @@ final class ShortHoldsTest {
         limits = limits.withParts(limits.partBytes() / DIVISOR, PART).withRecentEvents(2);
         bound = BOUND / DIVISOR;
         int whole = limits.wholeDots();
-        for (int size : new int[] {whole, whole + 1, PART / 4, PART / 2, PART / 2 + 2, PART, PART + 1, 16 * PART}) {
+        int[] sizes = Scale.isFull()
+                ? new int[] {whole, whole + 1, PART / 4, PART / 2, PART / 2 + 2, PART, PART + 1, 16 * PART}
+                : new int[] {whole + 1, PART, PART + 1, 4 * PART};
+        for (int size : sizes) {
             sweep(type, size);
         }
         assertEquals(List.of(), tooLong);

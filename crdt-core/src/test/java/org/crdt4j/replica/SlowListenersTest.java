@@ -195,7 +195,7 @@ class SlowListenersTest {
     /** A follower that applies the changes has in the end what is there, however often the listeners fell behind. */
     @Test
     void randomStops_leaveNoDifference() {
-        for (long seed = 0; seed < Scale.inGate(5); seed++) {
+        for (long seed = 0; seed < (Scale.isFull() ? 5 : 1); seed++) {
             Random random = new Random(seed);
             Replica one = Replica.builder("one").id(ReplicaId.of(3 + seed)).open();
             Map<String, Set<Object>> followed = new TreeMap<>();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 class SuccessionSimulationTest {
 
-    private static final long[] SEEDS = Scale.seeds(50);
+    private static final long[] SEEDS = Scale.seeds(5, 50);
 
     @Test
     void whoeverActsUnderAnIdentity_endsInTheValuesOfTheSpecification() {

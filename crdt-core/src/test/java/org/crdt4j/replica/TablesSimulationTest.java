@@ -218,7 +218,7 @@ final class TablesSimulationTest {
 
     @Test
     void listenersMirrorTheirTables_andAllReplicasAgree() {
-        for (long seed : Scale.seeds(40)) {
+        for (long seed : Scale.seeds(4, 40)) {
             try {
                 Schedule schedule = new Schedule(seed);
                 for (int step = 0; step < 300; step++) {

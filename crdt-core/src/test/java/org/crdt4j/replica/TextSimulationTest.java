@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class TextSimulationTest {
 
-    private static final long[] SEEDS = Scale.seeds(30);
+    private static final long[] SEEDS = Scale.seeds(3, 30);
 
     @Test
     void texts_areTheSameEverywhere() {

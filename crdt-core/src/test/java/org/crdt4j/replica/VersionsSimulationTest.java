@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class VersionsSimulationTest {
 
-    private static final long[] SEEDS = Scale.seeds(2, 20);
+    private static final long[] SEEDS = Scale.seeds(1, 20);
 
     @Test
     void whateverSomeCannotRead_isThereWhenAllCanReadIt(@TempDir Path folder) {

@@ -61,7 +61,7 @@ final class WholeTransactionsSimulationTest {
     @ParameterizedTest
     @EnumSource
     void peer_hasEachTransactionWholeOrNotAtAll(Way way) {
-        for (long seed : Scale.seeds(200)) {
+        for (long seed : Scale.seeds(20, 200)) {
             try {
                 new Run(way, seed).play();
             } catch (AssertionError | RuntimeException failure) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -33,8 +34,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BehindCompactionTest {
 
     static Stream<Edited> all() {
-        return Stream.of(Edited.texts(), Edited.richTexts(), Edited.lists(), Edited.movableLists())
-                .flatMap(List::stream);
+        List<List<Edited>> types = List.of(Edited.texts(), Edited.richTexts(), Edited.lists(), Edited.movableLists());
+        if (Scale.isFull()) {
+            return types.stream().flatMap(List::stream);
+        }
+        // The gate has each type in one place, and each place with some type.
+        return IntStream.range(0, types.size())
+                .mapToObj(index -> types.get(index).get(index % types.get(index).size()));
     }
 
     @ParameterizedTest

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.types.BuiltinTypes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,13 +36,20 @@ class BuiltinCostsTest {
 
     static Stream<String> chosen() {
         String names = System.getProperty("costs");
-        return names == null ? LAWS.keySet().stream() : Stream.of(names.split(","));
+        if (names != null) {
+            return Stream.of(names.split(","));
+        }
+        // A rich text alone takes a third of the time, and the gate has the plain text on which it is built.
+        return LAWS.keySet().stream().filter(name -> Scale.isFull() || !name.equals("rich-text"));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("chosen")
     void operationCostsWhatItChanges(String type) {
-        assertAll(LAWS.get(type).stream().map(laws -> laws::check));
+        // The first law is that of the type itself. The others add its handle, and its use in documents.
+        boolean takesAll = Scale.isFull() || System.getProperty("costs") != null;
+        List<CostLaws<?>> laws = takesAll ? LAWS.get(type) : LAWS.get(type).subList(0, 1);
+        assertAll(laws.stream().map(law -> law::check));
     }
 
     static Stream<String> chosenWithKeys() {

@@ -62,7 +62,7 @@ final class LargeDeletionTest {
 
     private static void assertDeleted(String database, int records, String... options) throws Exception {
         Process server = Jvm.of(Deleting.class)
-                .options("-Xmx48m")
+                .options("-Xmx48m", "-XX:+UseG1GC")
                 .options(options)
                 .process(database)
                 .start();
