@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * reach new code, for that time per target.
  */
 final class FuzzTest {
-    private static final int MUTANTS = Scale.of(300, 3_000);
+    private static final int MUTANTS = Scale.of(100, 3_000);
     private static final Path PLACE = Path.of("target", "fuzz");
 
     /** The decoders. */

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.house.Scale;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.InMemoryStorage;
@@ -31,9 +32,11 @@ final class AutomaticRetirementTest {
 
     private final Transport transport = new InMemoryNetwork(new Random(1)).transport();
     private final List<GossipNode> nodes = new ArrayList<>();
+    private final TeardownClock teardownClock = new TeardownClock();
 
     @AfterEach
     void closeAll() {
+        teardownClock.speedUp();
         nodes.forEach(GossipNode::close);
     }
 
@@ -45,6 +48,7 @@ final class AutomaticRetirementTest {
             throws InterruptedException {
         GossipNode.Builder builder = GossipNode.builder(replica)
                 .transport(transport)
+                .nanoTime(teardownClock)
                 .timers(LiveNodes.PATIENT.withProbe(Duration.ofMillis(25), Duration.ofHours(1)))
                 .interval(Duration.ofMillis(20), Duration.ofMillis(100))
                 .reconnect(Duration.ofMillis(10), Duration.ofMillis(50));
@@ -117,14 +121,15 @@ final class AutomaticRetirementTest {
     @Test
     void manyPodsKilledInARow_areAllRetired() throws InterruptedException {
         GossipNode survivor = start(replica("survivor"), this::soon);
-        for (int kill = 0; kill < 60; kill++) {
+        int pods = Scale.isFull() ? 60 : 15;
+        for (int kill = 0; kill < pods; kill++) {
             writer(replica("pod" + kill), this::soon, survivor).close();
         }
         await(
                 survivor,
                 () -> survivor.members().size() == 1
                         && survivor.replica().version().size() == 1);
-        assertEquals(600, survivor.replica().boundedCounter("stock").value());
+        assertEquals(10L * pods, survivor.replica().boundedCounter("stock").value());
     }
 
     @Test

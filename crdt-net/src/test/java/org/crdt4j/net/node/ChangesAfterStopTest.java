@@ -31,16 +31,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ChangesAfterStopTest {
     private final Transport transport = new InMemoryNetwork(new Random(1)).transport();
     private final List<GossipNode> nodes = new ArrayList<>();
+    private final TeardownClock teardownClock = new TeardownClock();
     private final Replica shop = Replica.builder("shop").open();
     private final GossipNode peer = start(builder(Replica.builder("peer").open()));
 
     @AfterEach
     void closeAll() {
+        teardownClock.speedUp();
         nodes.forEach(node -> node.replica().close());
     }
 
     private GossipNode.Builder builder(Replica replica) {
-        return LiveNodes.patient(replica).transport(transport);
+        return LiveNodes.patient(replica).transport(transport).nanoTime(teardownClock);
     }
 
     private GossipNode start(GossipNode.Builder builder) {

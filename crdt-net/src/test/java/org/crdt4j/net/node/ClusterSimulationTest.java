@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class ClusterSimulationTest {
 
-    private static final long[] SEEDS = Scale.seeds(25, 250);
+    private static final long[] SEEDS = Scale.seeds(8, 250);
     private static final long BROKEN_SCHEDULES = 600;
 
     @Test
@@ -46,7 +46,8 @@ final class ClusterSimulationTest {
         System.out.println("cluster simulation: every promise kept in " + SEEDS.length + " schedules, " + updates
                 + " updates, " + frames + " frames, " + incidents + ", "
                 + handedOver + " orderly stops without remaining changes and " + reported + " with some");
-        if (!Scale.isReplay()) {
+        // The few schedules of the gate cannot have every incident.
+        if (Scale.isFull() && !Scale.isReplay()) {
             assertTrue(handedOver > 0 && reported > 0, "orderly stops have to end in both ways");
             assertTrue(
                     updates > 10L * SEEDS.length && incidents.keySet().equals(Set.of(Incident.values())),

@@ -45,7 +45,7 @@ final class EngineSimulationTest {
 
     @Test
     void nodesThatDialEachOther_endUpWithOneLinkEach() {
-        for (long seed : Scale.seeds(40)) {
+        for (long seed : Scale.seeds(4, 40)) {
             var cluster = cluster(seed);
             var nodes = cluster.mesh(4);
             assertTrue(cluster.runUntil(() -> allLinked(nodes), Duration.ofSeconds(5)), "seed " + seed);
@@ -170,7 +170,7 @@ final class EngineSimulationTest {
 
     @Test
     void changeThatAOneWayCutKeepsFromOne_takesAMomentLonger() {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             var cluster = cluster(seed);
             var nodes = cluster.mesh(5);
             cluster.run(Duration.ofSeconds(30));
@@ -182,7 +182,7 @@ final class EngineSimulationTest {
 
     @Test
     void changeOfANodeThatDiesWhileItPushes_isEverywhereAtOnce() {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             var cluster = cluster(seed);
             var nodes = cluster.mesh(5);
             cluster.run(Duration.ofSeconds(30));
@@ -200,7 +200,7 @@ final class EngineSimulationTest {
 
     @Test
     void largeChange_goesToEachNodeOnce() {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             var cluster = cluster(seed);
             var nodes = cluster.mesh(6);
             assertTrue(cluster.runUntil(() -> allLinked(nodes), Duration.ofSeconds(5)), "seed " + seed);
@@ -221,7 +221,7 @@ final class EngineSimulationTest {
 
     @Test
     void newcomer_catchesUpBeforeTheNextRound() {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             var cluster = cluster(seed);
             var old = cluster.add(1);
             old.replica.add("x");
@@ -236,7 +236,7 @@ final class EngineSimulationTest {
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.1, 0.3})
     void everyUpdate_getsEverywhereInTheEnd(double loss) {
-        for (long seed : Scale.seeds(20)) {
+        for (long seed : Scale.seeds(2, 20)) {
             var cluster = cluster(seed);
             cluster.faults = cluster.faults.withLoss(loss);
             SplittableRandom choice = new SplittableRandom(seed);
@@ -251,7 +251,7 @@ final class EngineSimulationTest {
 
     @Test
     void changeThatWasNeverPushed_isFoundByComparing() {
-        for (long seed : Scale.seeds(20)) {
+        for (long seed : Scale.seeds(2, 20)) {
             var cluster = cluster(seed);
             var nodes = cluster.mesh(5);
             cluster.run(Duration.ofSeconds(60));
@@ -262,7 +262,7 @@ final class EngineSimulationTest {
 
     @Test
     void sidesOfAPartition_meetSoonAfterItHeals() {
-        for (long seed : Scale.seeds(20)) {
+        for (long seed : Scale.seeds(2, 20)) {
             var cluster = cluster(seed);
             var nodes = cluster.mesh(4);
             cluster.run(Duration.ofSeconds(3));

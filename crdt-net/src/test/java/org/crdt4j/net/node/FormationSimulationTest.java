@@ -113,7 +113,7 @@ final class FormationSimulationTest {
     @ParameterizedTest
     @EnumSource(names = {"ADVERTISED", "HIDES_SOURCE"})
     void rollingUpdateBehindABalancer_endsWithAllLinks(Balancer balancer) {
-        for (long seed : Scale.seeds(50)) {
+        for (long seed : Scale.seeds(5, 50)) {
             begin(seed, balancer);
             int size = 3 + (int) (seed % 4);
             startAtTheFirst(size);
@@ -136,7 +136,7 @@ final class FormationSimulationTest {
 
     @Test
     void partitionBehindABalancer_heals() {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             begin(seed, Balancer.HIDES_SOURCE);
             startAtTheFirst(6);
             assertTrue(cluster.runUntil(this::isMesh, MINUTE), story);
@@ -149,7 +149,7 @@ final class FormationSimulationTest {
 
     @Test
     void memberThatEndsWithItsOnlyPeerBehindABalancer_isFoundDead() {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             begin(seed, Balancer.HIDES_SOURCE);
             startAtTheFirst(5);
             cluster.run(Duration.ofSeconds(1));
@@ -163,7 +163,7 @@ final class FormationSimulationTest {
 
     @Test
     void dialsThroughABalancer_replaceNoLink() {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             begin(seed, Balancer.HIDES_SOURCE);
             startAtTheFirst(4);
             assertTrue(cluster.runUntil(this::isMesh, MINUTE), story);
@@ -196,7 +196,7 @@ final class FormationSimulationTest {
 
     @Test
     void memberThatReturns_isDialedAtOnce() {
-        for (long seed : Scale.seeds(20)) {
+        for (long seed : Scale.seeds(2, 20)) {
             begin(seed, Balancer.NONE);
             startAtTheFirst(3);
             assertTrue(cluster.runUntil(this::isMesh, MINUTE), story);

@@ -22,7 +22,7 @@ final class JointStartSimulationTest {
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
     void nodes_endAsOneCluster(boolean isRoundRobin, boolean areRestored) {
-        for (long seed : Scale.seeds(50)) {
+        for (long seed : Scale.seeds(5, 50)) {
             SimulatedCluster<Participant.Real> cluster = behindBalancer(seed, isRoundRobin);
             cluster.mesh(seed % 2 == 0 ? 4 : 2 + cluster.random.nextInt(7));
             assertOrdersSpread(cluster, areRestored, seed);
@@ -32,7 +32,7 @@ final class JointStartSimulationTest {
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
     void pairsThatAreReady_join(boolean isRoundRobin, boolean areRestored) {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             SimulatedCluster<Participant.Real> cluster = behindBalancer(seed, isRoundRobin);
             cluster.isPairing = true;
             cluster.mesh(4);
@@ -42,7 +42,7 @@ final class JointStartSimulationTest {
 
     @Test
     void newNodesThatFirstFormPairs_meetBeforeTheyAreReady() {
-        for (long seed : Scale.seeds(10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             SimulatedCluster<Participant.Real> cluster = behindBalancer(seed, true);
             cluster.isPairing = true;
             cluster.mesh(4);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class LargeClusterTest {
 
     /* A cluster is large from 34 nodes on. */
-    private static final int SIZE = Scale.isFull() ? 60 : 40;
+    private static final int SIZE = Scale.isFull() ? 60 : 36;
 
     private static SimulatedCluster<FakeReplica> cluster(long seed, int count) {
         SimulatedCluster<FakeReplica> cluster = new SimulatedCluster<>(seed, FakeReplica::new);
@@ -58,7 +58,7 @@ final class LargeClusterTest {
 
     private static SimulatedCluster<FakeReplica> settled(long seed, int count) {
         var cluster = cluster(seed, count);
-        cluster.run(Duration.ofSeconds(60));
+        cluster.run(Duration.ofSeconds(Scale.isFull() ? 60 : 30));
         return cluster;
     }
 
@@ -285,6 +285,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("long")
     void nodesThatKeepFewerLinksThanOthers_areLeftAlone() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             SimulatedCluster<FakeReplica> cluster = new SimulatedCluster<>(seed, FakeReplica::new);

@@ -45,6 +45,7 @@ abstract class LiveNodes {
     private static final long ALLOWANCE = 32 << 20;
 
     private final List<GossipNode> nodes = new ArrayList<>();
+    private final TeardownClock teardownClock = new TeardownClock();
     private final List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
 
     /** The bytes that threads had allocated when they ended. */
@@ -70,6 +71,7 @@ abstract class LiveNodes {
 
     @AfterEach
     void everyThreadIsGone() throws InterruptedException {
+        teardownClock.speedUp();
         nodes.forEach(GossipNode::close);
         assertFalse(threads.isEmpty());
         // A thread that was started during the close can start another one before it ends.
@@ -90,6 +92,7 @@ abstract class LiveNodes {
         return GossipNode.builder(replica)
                 .transport(transport)
                 .timers(PATIENT)
+                .nanoTime(teardownClock)
                 .interval(Duration.ofMillis(50), Duration.ofMillis(200))
                 .reconnect(Duration.ofMillis(10), Duration.ofMillis(100))
                 .threads(task -> {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.node.StopSchedule.Deployment;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the laws of {@link StopSchedule}. Replay one schedule with {@code -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale}. */
 @Tag("slow")
@@ -25,7 +27,7 @@ final class OrderlyStopSimulationTest {
     @ParameterizedTest
     @EnumSource
     void nodesThatStopInOrder_loseNothing(Deployment deployment) {
-        long[] seeds = deployment == Deployment.ABOVE_THE_MESH ? Scale.seeds(1, 8) : Scale.seeds(3, 40);
+        long[] seeds = Scale.seeds(1, deployment == Deployment.ABOVE_THE_MESH ? 8 : 40);
         List<String> failures = LongStream.of(seeds)
                 .mapToObj(seed -> failureOf(seed, deployment, true))
                 .flatMap(Optional::stream)
@@ -33,8 +35,12 @@ final class OrderlyStopSimulationTest {
         assertEquals(List.of(), failures);
     }
 
+    static Stream<Deployment> deploymentsWithAFault() {
+        return Stream.of(Deployment.values()).limit(Scale.isFull() ? Long.MAX_VALUE : 2);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("deploymentsWithAFault")
     void nodesThatOnlySendTheirQueues_breakTheLaw(Deployment deployment) {
         assertTrue(LongStream.range(0, 10)
                 .anyMatch(seed -> failureOf(seed, deployment, false).orElse("").contains("changes were lost")));

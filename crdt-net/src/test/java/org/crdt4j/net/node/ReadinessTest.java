@@ -48,6 +48,7 @@ final class ReadinessTest {
     private static final String BALANCER = "balancer:7400";
 
     private final List<GossipNode> nodes = new ArrayList<>();
+    private final TeardownClock teardownClock = new TeardownClock();
     private final Network network = new Network();
 
     /** The name of the service leads to all listed pods, and attempts to reach a silent one time out. */
@@ -89,6 +90,7 @@ final class ReadinessTest {
 
     @AfterEach
     void closeAll() {
+        teardownClock.speedUp();
         nodes.forEach(GossipNode::close);
     }
 
@@ -105,6 +107,7 @@ final class ReadinessTest {
                 .transport(network)
                 .listen(replica.name(), 7400)
                 .timers(LiveNodes.PATIENT)
+                .nanoTime(teardownClock)
                 .interval(Duration.ofMillis(10), Duration.ofMillis(50))
                 .reconnect(Duration.ofMillis(5), Duration.ofMillis(10));
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real replicas and protocols on virtual time: loss, delay, partitions, new nodes. A failure names the seed. */
 final class ReplicaSimulationTest {
-    private static final long[] SEEDS = Scale.seeds(2, 15);
+    private static final long[] SEEDS = Scale.seeds(1, 15);
 
     private static SimulatedCluster<Participant.Real> cluster(long seed) {
         return new SimulatedCluster<>(
@@ -59,7 +59,7 @@ final class ReplicaSimulationTest {
     @Test
     void changeAfterALostOne_isThereLongBeforeTheNextRound() {
         long slowest = 0;
-        for (long seed = 0; seed < Scale.of(15); seed++) {
+        for (long seed = 0; seed < Scale.of(2, 15); seed++) {
             var cluster = cluster(seed);
             var from = cluster.add(1);
             var to = cluster.add(2, 1);

@@ -100,7 +100,7 @@ final class RestrictedLinksTest {
 
     @Test
     void nodesThatCanDialOnlyTheCentre_keepTheirLinks() {
-        for (int together : new int[] {1, 4}) {
+        for (int together : Scale.isFull() ? new int[] {1, 4} : new int[] {4}) {
             var cluster = new SimulatedCluster<>(together, FakeReplica::new);
             cluster.dialing = Duration.ofSeconds(3);
             var centre = cluster.add(1);

@@ -36,6 +36,16 @@ final class DurableStorageTest {
     /** Does not tell copies, so that a copy can stand for what a killed process leaves behind. */
     private static final Disk ANYWHERE = new Disk() {
         @Override
+        public OpenFile open(Path file) throws IOException {
+            return unforced().open(file);
+        }
+
+        @Override
+        public OpenDirectory openDirectory(Path directory) {
+            return () -> {};
+        }
+
+        @Override
         public long fingerprint(Path journal) {
             return DirectoryFingerprint.UNKNOWN;
         }
@@ -46,6 +56,11 @@ final class DurableStorageTest {
 
     private static Replica open(DurableStorage storage) {
         return Replica.builder("eu").storage(storage).open();
+    }
+
+    /* Hundreds of openings would mostly wait for the device. */
+    private static Disk unforced() {
+        return new FailingDisk(Long.MAX_VALUE);
     }
 
     private Replica open() {
@@ -328,14 +343,14 @@ final class DurableStorageTest {
             FailingDisk disk = new FailingDisk(step);
             Set<String> acknowledged = addUntilFull(into, disk);
             full = disk.hasFailed();
-            try (Replica replica = open(DurableStorage.open(into))) {
+            try (Replica replica = open(DurableStorage.open(into, Durability.POWER_LOSS, unforced()))) {
                 Set<String> kept = Set.copyOf(replica.<String>set("tags").snapshot());
                 assertTrue(kept.containsAll(acknowledged), "step " + step + ": " + acknowledged + " but " + kept);
                 assertTrue(
                         kept.size() <= acknowledged.size() + 1, "step " + step + ": " + acknowledged + " but " + kept);
                 replica.set("tags").add("after");
             }
-            try (Replica replica = open(DurableStorage.open(into))) {
+            try (Replica replica = open(DurableStorage.open(into, Durability.POWER_LOSS, unforced()))) {
                 assertTrue(replica.set("tags").contains("after"), "step " + step);
             }
         }

@@ -41,6 +41,7 @@ final class FailingDisk implements Disk {
         }
     }
 
+    /* Nothing is really forced, which would only take time. */
     @Override
     public OpenFile open(Path file) throws IOException {
         OpenFile opened = Disk.super.open(file);
@@ -73,7 +74,6 @@ final class FailingDisk implements Disk {
             @Override
             public void force() throws IOException {
                 step();
-                opened.force();
             }
 
             @Override
@@ -91,9 +91,6 @@ final class FailingDisk implements Disk {
 
     @Override
     public OpenDirectory openDirectory(Path directory) {
-        return () -> {
-            step();
-            Disk.SYSTEM.forceDirectory(directory);
-        };
+        return this::step;
     }
 }

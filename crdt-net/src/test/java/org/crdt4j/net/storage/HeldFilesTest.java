@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.testing.Await;
 import org.crdt4j.testing.ScannedFiles;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A storage under the rules of Windows, while a virus scanner holds its files. */
@@ -95,9 +97,14 @@ final class HeldFilesTest {
         assertEquals(List.of("rename new state", "write state"), files.changes());
     }
 
+    /* Each takes the four seconds for which a refused call is repeated. */
+    static List<String> filesThatStayHeld() {
+        return Scale.isFull() ? List.of("state", "state-unfinished") : List.of("state");
+    }
+
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"state", "state-unfinished"})
+    @MethodSource("filesThatStayHeld")
     void fileThatStaysHeld_isNamedWithTheLikelyCause_andNothingIsLost(String name) {
         Replica replica = open();
         replica.counter("orders").increment();

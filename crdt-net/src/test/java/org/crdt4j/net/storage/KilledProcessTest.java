@@ -43,6 +43,7 @@ final class KilledProcessTest {
         List<String> command = new ArrayList<>(List.of(
                 java,
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Dkryo.unsafe=false",
                 "-cp",
                 System.getProperty("java.class.path"),

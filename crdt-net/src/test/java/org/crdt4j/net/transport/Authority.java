@@ -87,7 +87,8 @@ public final class Authority {
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted);
             KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            KeyStore store = KeyStore.getInstance("PKCS12");
+            // PKCS12 would derive a key from the password twice, with 10,000 rounds each.
+            KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, PASSWORD);
             if (holder != null) {
                 store.setKeyEntry("own", holder.key(), PASSWORD, new Certificate[] {holder.certificate()});

@@ -79,7 +79,7 @@ abstract class TransportContract {
     @Test
     void manyMegabytes_passThrough() throws Exception {
         Pair pair = pair();
-        byte[] sent = new byte[Scale.inGate(5_000_000)];
+        byte[] sent = new byte[Scale.isFull() ? 5_000_000 : 1_000_000];
         new Random(3).nextBytes(sent);
         Future<?> writing = run(() -> {
             pair.near.write(sent, 0, sent.length);
