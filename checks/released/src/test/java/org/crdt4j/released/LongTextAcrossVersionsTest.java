@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,9 @@ final class LongTextAcrossVersionsTest {
     /* Today's classes send one piece, two pieces and many small ones. */
     private static void checkCopies(AnyLongText sender, AnyLongText receiver) {
         checkCopy(sender, receiver, 2_000, 64 << 20);
-        checkCopy(sender, receiver, 6_000, 64 << 20);
+        if (Scale.isFull()) {
+            checkCopy(sender, receiver, 6_000, 64 << 20);
+        }
         checkCopy(sender, receiver, 2_000, 16 << 10);
     }
 

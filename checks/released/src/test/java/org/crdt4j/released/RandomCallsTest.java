@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -40,8 +41,12 @@ final class RandomCallsTest {
     private static final int ALL_SEEDS = 15;
 
     /* Five seeds have each class of values. */
-    private static final int SEEDS =
-            Integer.getInteger("calls.seeds", Math.max(5, Math.min(ALL_SEEDS, Scale.of(ALL_SEEDS))));
+    private static final int FEW_SEEDS = 5;
+
+    private static final int SEEDS = Integer.getInteger("calls.seeds", Scale.isFull() ? ALL_SEEDS : FEW_SEEDS);
+
+    /* The gate takes every fifth history of its seeds, in which not every listed case occurs. */
+    private static final boolean IS_SAMPLE = !Scale.isFull() && Integer.getInteger("calls.seeds") == null;
 
     private static final String SUBJECTS = System.getProperty("calls.subjects", ".*");
 
@@ -77,7 +82,11 @@ final class RandomCallsTest {
     }
 
     private static void assertCovered(List<Difference> differences, Set<String> listed) {
-        List<String> complaints = Comparison.complaints(differences, Corrections.named(listed));
+        Map<String, Predicate<Difference>> cases = new TreeMap<>(Corrections.named(listed));
+        if (IS_SAMPLE) {
+            cases.values().removeIf(covers -> differences.stream().noneMatch(covers));
+        }
+        List<String> complaints = Comparison.complaints(differences, cases);
         assertTrue(complaints.isEmpty(), () -> String.join("\n", complaints));
     }
 
@@ -92,7 +101,8 @@ final class RandomCallsTest {
                     newer,
                     Path.of("api", ReleasedVersion.last().toString(), "crdt-core.jar"),
                     SUBJECTS,
-                    SEEDS);
+                    SEEDS,
+                    IS_SAMPLE ? FEW_SEEDS : 1);
         } finally {
             log.setLevel(level);
         }

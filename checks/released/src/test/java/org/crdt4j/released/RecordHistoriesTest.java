@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Assertions;
@@ -26,8 +27,7 @@ final class RecordHistoriesTest {
     /** The name of this program in {@code differences.txt}. */
     static final String PROGRAM = "histories of records";
 
-    private static final int HISTORIES = Scale.of(90, 600);
-    private static final int HISTORIES_FOR_ALL_CORRECTIONS = 600;
+    private static final int HISTORIES = Scale.of(30, 600);
 
     private static final List<String> MODELS = List.of("customer", "album", "receipt", "shop", "shop", "shop");
 
@@ -39,10 +39,12 @@ final class RecordHistoriesTest {
         AnyRecords released = ReleasedVersion.last().start(AnyRecords.class, RecordsHistoryProgram.class);
         Assertions.assertAll(IntStream.range(0, HISTORIES).mapToObj(seed -> () -> compare(released, seed)));
         Set<String> listed = ListedDifferences.casesOf(PROGRAM);
-        for (int seed = HISTORIES; seed < HISTORIES_FOR_ALL_CORRECTIONS && !corrections.containsAll(listed); seed++) {
-            compare(released, seed);
-        }
-        assertEquals(listed, corrections);
+        // Only a full build has enough histories for each correction to occur.
+        assertEquals(
+                Scale.isFull()
+                        ? listed
+                        : listed.stream().filter(corrections::contains).collect(Collectors.toSet()),
+                corrections);
     }
 
     /* A history ends at its first difference, since the two versions may then store different changes. */

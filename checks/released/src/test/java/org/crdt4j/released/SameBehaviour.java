@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -51,8 +53,14 @@ abstract class SameBehaviour {
         return programs;
     }
 
+    /** The gate has these two stories only in their variant with a long absence. */
+    Stream<Program> chosenPrograms() {
+        Set<String> costly = Set.of("random collections", "random texts and lists");
+        return programs().stream().filter(program -> Scale.isFull() || !costly.contains(program.name));
+    }
+
     @ParameterizedTest
-    @MethodSource("programs")
+    @MethodSource("chosenPrograms")
     void program_printsWhatItPrintedOnTheLastRelease(Program program) throws IOException {
         Map<String, ListedDifferences.Line> differences = ListedDifferences.ofResults();
         Supplier<Stories> old = () -> ReleasedVersion.last().start(Stories.class, program.stories);

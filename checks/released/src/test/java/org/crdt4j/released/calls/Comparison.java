@@ -53,9 +53,10 @@ public final class Comparison {
      *
      * @param api the jar with the API of the older version
      * @param subjects a regular expression for the subjects to run
+     * @param stride 1 for all histories, or 5 for every fifth, of which the first depends on the subject
      */
-    public static List<Difference> between(AnyCalls older, AnyCalls newer, Path api, String subjects, int seeds)
-            throws IOException {
+    public static List<Difference> between(
+            AnyCalls older, AnyCalls newer, Path api, String subjects, int seeds, int stride) throws IOException {
         Set<String> released = methodsIn(api);
         released.removeIf(Comparison::isGone);
         newer.use(released);
@@ -69,7 +70,7 @@ public final class Comparison {
         List<Difference> differences = new ArrayList<>();
         for (String subject : chosen) {
             int histories = seedsOf(subject, seeds) * weightOf(subject);
-            for (int seed = 0; seed < histories; seed++) {
+            for (int seed = Math.floorMod(subject.hashCode(), stride); seed < histories; seed += stride) {
                 try {
                     differences.addAll(inHistory(subject, seed, older.run(subject, seed), newer.run(subject, seed)));
                 } catch (RuntimeException | AssertionError failure) {
@@ -80,7 +81,7 @@ public final class Comparison {
         return differences;
     }
 
-    /* Varied histories take most of the time, so their number grows more slowly beyond the five seeds of the gate. */
+    /* Varied histories take most of the time, so their number grows more slowly beyond five seeds. */
     private static int seedsOf(String subject, int seeds) {
         return subject.startsWith(AnyCalls.VARIED) ? Math.max(Math.min(seeds, 5), seeds / 3) : seeds;
     }

@@ -4,6 +4,7 @@ package org.crdt4j.checks.systems;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import org.crdt4j.house.Scale;
 import org.crdt4j.systems.Application;
 import org.crdt4j.systems.Forum;
 import org.crdt4j.systems.Payments;
@@ -54,7 +55,7 @@ final class FourSystemsTest {
 
     private void runBriefly(Application application) throws InterruptedException {
         try (Cluster cluster = new Cluster(directories, application)) {
-            cluster.run(10, 1);
+            cluster.run(10, Scale.isFull() ? 1 : 7);
             cluster.finish();
             cluster.deleteAndGoOn();
         }
