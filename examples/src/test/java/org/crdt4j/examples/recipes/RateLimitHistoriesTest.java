@@ -34,7 +34,7 @@ final class RateLimitHistoriesTest {
      * at its last request. So a window can stay listed for longer, and then counts at the pods for whose clocks it has not ended. */
     @Test
     void withClocksThatAreSet_eachAnswerFollowsFromTheEarlierOnes() {
-        for (long seed : Scale.seeds(2, 10)) {
+        for (long seed : Scale.seeds(1, 10)) {
             List<Request> requests = RateLimitHistory.of(seed, Math.floorMod(seed, PODS), CLOCK_ERROR);
             for (int count = 1; count <= requests.size(); count++) {
                 checkLast(requests.subList(0, count), "-Dcrdt4j.seed=" + seed);

@@ -35,7 +35,7 @@ final class RecipesSimulationTest {
 
     @Test
     void presence() {
-        simulate(step -> new PresenceJob(step.multipliedBy(3), PresenceJob::recipe));
+        simulate(List.of(true), step -> new PresenceJob(step.multipliedBy(3), PresenceJob::recipe));
     }
 
     @Test
@@ -49,22 +49,22 @@ final class RecipesSimulationTest {
 
     @Test
     void rateLimit() {
-        simulate(step -> new RateLimitJob(step.multipliedBy(4), false));
+        simulate(List.of(false), step -> new RateLimitJob(step.multipliedBy(4), false));
     }
 
     @Test
     void rateLimit_besidePodsWithTheOldClass() {
-        simulate(step -> new RateLimitJob(step.multipliedBy(4), true));
+        simulate(List.of(true), step -> new RateLimitJob(step.multipliedBy(4), true));
     }
 
     @Test
     void registry() {
-        simulate(step -> new RegistryJob(step.multipliedBy(3)));
+        simulate(List.of(false), step -> new RegistryJob(step.multipliedBy(3)));
     }
 
     @Test
     void denyList() {
-        simulate(step -> new DenyListJob(step.multipliedBy(20)));
+        simulate(List.of(false, true), step -> new DenyListJob(step.multipliedBy(20)));
     }
 
     @Test
@@ -101,12 +101,12 @@ final class RecipesSimulationTest {
 
     @Test
     void featureFlags() {
-        simulate(step -> new FlagsJob());
+        simulate(List.of(false), step -> new FlagsJob());
     }
 
     @Test
     void leaderboard() {
-        simulate(step -> new LeaderboardJob(step.multipliedBy(15)));
+        simulate(List.of(true), step -> new LeaderboardJob(step.multipliedBy(15)));
     }
 
     @Test
@@ -156,11 +156,12 @@ final class RecipesSimulationTest {
         assertTrue(failure.getMessage().startsWith("the stored size grows"), failure::getMessage);
     }
 
-    private void simulate(Function<Duration, Cluster.Job<?>> jobs) {
+    /* A full build runs each recipe both with and without a storage. The gate runs as few as have all faults. */
+    private void simulate(List<Boolean> hasStorageInGate, Function<Duration, Cluster.Job<?>> jobs) {
         Set<String> faults = new TreeSet<>();
         for (long seed : Scale.seeds(4)) {
             Duration step = Duration.ofSeconds(LONGEST_STEPS.get(Math.floorMod(seed, LONGEST_STEPS.size())));
-            for (boolean hasStorage : List.of(false, true)) {
+            for (boolean hasStorage : Scale.isFull() ? List.of(false, true) : hasStorageInGate) {
                 String run = "-Dcrdt4j.seed=" + seed + ", storage " + hasStorage;
                 Cluster<?> cluster = new Cluster<>(2 * seed + (hasStorage ? 1 : 0), hasStorage, jobs.apply(step));
                 try {

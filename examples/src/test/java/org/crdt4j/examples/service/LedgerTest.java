@@ -125,11 +125,10 @@ final class LedgerTest {
     }
 
     @Test
-    void allFaultsFitTheSource_andTheFirstIsFound() throws Exception {
+    void allFaultsFitTheSource() throws IOException {
         for (Fault fault : faults()) {
             fault.source();
         }
-        plantedFaultIsFound(faults().get(0));
     }
 
     @Tag("long")

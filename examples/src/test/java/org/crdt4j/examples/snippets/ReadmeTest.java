@@ -25,6 +25,7 @@ final class ReadmeTest {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
                         Path.of(core.toURI()).toString(),
                         "tutorial/Votes.java")

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.crdt4j.house.Scale;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
@@ -31,13 +33,23 @@ final class ShoppingListTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
     private static final Path PROGRAM = REPOSITORY.resolve("examples/tutorial/ShoppingList.java");
+    private static final String LIBRARIES = Stream.of(Replica.class, GossipNode.class, Kryo.class)
+            .map(type -> Path.of(URI.create(type.getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toString()))
+                    .toString())
+            .collect(Collectors.joining(File.pathSeparator));
+
+    @TempDir
+    private Path classes;
 
     @TempDir
     private Path data;
 
     private final List<Process> processes = new ArrayList<>();
 
-    /** One process of the tutorial, started from its source file with only the libraries that the page copies. */
+    /** One process of the tutorial, with only the libraries that the page copies. A full build starts it from its source file. */
     private final class Terminal {
 
         private final Process process;
@@ -45,17 +57,14 @@ final class ShoppingListTest {
         private final String address;
 
         Terminal(String name, String... seeds) throws IOException {
-            String libraries = Stream.of(Replica.class, GossipNode.class, Kryo.class)
-                    .map(type -> Path.of(URI.create(type.getProtectionDomain()
-                                    .getCodeSource()
-                                    .getLocation()
-                                    .toString()))
-                            .toString())
-                    .collect(Collectors.joining(File.pathSeparator));
             String java =
                     Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            List<String> command = new ArrayList<>(
-                    List.of(java, "-XX:TieredStopAtLevel=1", "-cp", libraries, PROGRAM.toString(), name, "0"));
+            List<String> command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"));
+            command.addAll(
+                    Scale.isFull()
+                            ? List.of(LIBRARIES, PROGRAM.toString())
+                            : List.of(LIBRARIES + File.pathSeparator + classes, "ShoppingList"));
+            command.addAll(List.of(name, "0"));
             command.addAll(List.of(seeds));
             process = new ProcessBuilder(command)
                     .directory(data.toFile())
@@ -103,6 +112,8 @@ final class ShoppingListTest {
 
     @Test
     void changes_reachTheOthers_surviveRestarts_andMerge() throws Exception {
+        String[] options = {"-proc:none", "-cp", LIBRARIES, "-d", classes.toString(), PROGRAM.toString()};
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
         Terminal dublin = new Terminal("dublin");
         Terminal madrid = new Terminal("madrid", dublin.address);
         Terminal oslo = new Terminal("oslo", dublin.address);

@@ -68,6 +68,7 @@ class WarehouseJobTest {
     }
 
     @Test
+    @Tag("long")
     void everyTenthArticleWithTheLinkCut_equalsTheTruthOnEveryReplica() throws Exception {
         demoEqualsTheTruth(new GroundTruth(sku -> sku.hashCode() % 10 == 0), List.of(307, 654, 307, 87), 89);
     }
@@ -94,7 +95,6 @@ class WarehouseJobTest {
     }
 
     @Test
-    @Tag("long")
     @Tag("long")
     void otherMovementsThanThoseOfTheTruth_failTheDemo() throws Exception {
         List<Movement> some = GroundTruth.WHOLE.movements().subList(0, 500);
