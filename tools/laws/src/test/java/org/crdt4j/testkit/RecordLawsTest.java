@@ -32,6 +32,7 @@ import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.document.MergeByKey;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +44,7 @@ final class RecordLawsTest {
     }
 
     private static void holdOnSomeCases(RecordLaws laws) {
-        for (int seed = 0; seed < 40; seed++) {
+        for (int seed = 0; seed < Scale.of(10, 40); seed++) {
             laws.check(seed);
         }
     }

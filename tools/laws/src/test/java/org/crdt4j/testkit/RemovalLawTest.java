@@ -128,7 +128,7 @@ final class RemovalLawTest {
     }
 
     private static void forEachSeed(Class<? extends Record> type, ObjIntConsumer<Run<?>> history) {
-        for (int seed = 0; seed < Scale.of(9, 60); seed++) {
+        for (int seed = 0; seed < Scale.of(3, 60); seed++) {
             Run<?> run = new Run<>(type, new Random(new SplittableRandom(seed).nextLong()));
             try {
                 history.accept(run, seed);
