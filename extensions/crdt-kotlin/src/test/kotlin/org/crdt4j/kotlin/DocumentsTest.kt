@@ -20,6 +20,7 @@ import org.crdt4j.document.Kind
 import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
 import org.crdt4j.document.MergeByKey
+import org.crdt4j.house.Scale
 import org.crdt4j.replica.Replica
 import org.crdt4j.testkit.LawViolation
 import org.crdt4j.testkit.RecordLaws
@@ -426,7 +427,7 @@ class DocumentsTest {
     fun theLawsHoldForDataClasses() {
         for (type in listOf(Profile::class, Form::class, Firm::class, Wrapped::class, Ticket::class, Book::class)) {
             val laws = RecordLaws.of(type.java)
-            (0L until 30L).forEach(laws::check)
+            Scale.seeds(10, 30).forEach(laws::check)
         }
         data class Rows(val rows: List<String>)
         assertEquals("NoSurprises", assertThrows<LawViolation> { RecordLaws.of(Rows::class.java).check() }.law())

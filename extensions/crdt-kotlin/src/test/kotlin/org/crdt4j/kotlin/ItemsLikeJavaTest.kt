@@ -103,14 +103,15 @@ class ItemsLikeJavaTest {
     @Test
     @Tag("slow")
     fun allPairsOfMovesMergeAsInJava() {
-        val moves = (0..3).flatMap { id -> listOf(0, 1, 2, 3, null).map { move(id, it) } }
+        val ids = if (Scale.isFull()) listOf(0, 1, 2, 3) else listOf(0, 1, 2)
+        val moves = ids.flatMap { id -> (ids + null).map { move(id, it) } }
         for (rounds in moves.flatMap { one -> moves.map { other -> listOf(listOf(0 to one, 1 to other)) } }) {
             assertEquals(outcome(rounds, inJava), outcome(rounds, inKotlin[0]), "$rounds")
         }
     }
 
     @Test
-    fun randomChangesMergeAsInJava() = repeat(Scale.of(150)) { seed ->
+    fun randomChangesMergeAsInJava() = repeat(Scale.of(10, 150)) { seed ->
         val random = Random(seed)
         var next = 4
         fun anyChange() = when (random.nextInt(5)) {

@@ -119,7 +119,7 @@ class SerializableTest {
     fun theLawsHoldWithAndWithoutTheAnnotation() {
         for (type in listOf(Plain.Score::class, Annotated.Score::class, Plain.Match::class, Annotated.Match::class)) {
             val laws = RecordLaws.of(type.java)
-            repeat(Scale.of(100)) { laws.check(it.toLong()) }
+            repeat(Scale.of(10, 100)) { laws.check(it.toLong()) }
         }
     }
 }

@@ -32,6 +32,7 @@ import org.crdt4j.document.MergeAs
 import org.crdt4j.document.MergeById
 import org.crdt4j.document.MergeByKey
 import org.crdt4j.error.IncompatibleTypeException
+import org.crdt4j.house.Scale
 import org.crdt4j.replica.Replica
 import org.crdt4j.spaces.SpaceEndpoint
 import org.crdt4j.spaces.sync.Access
@@ -458,7 +459,7 @@ class TypesTest {
 
     @Test
     fun theLawsKnowTheseTypes() {
-        RecordLaws.of(Training::class.java).check()
-        repeat(100) { RecordLaws.of(Forest::class.java).check(it.toLong()) }
+        Scale.seeds(30, 500).forEach(RecordLaws.of(Training::class.java)::check)
+        Scale.seeds(8, 100).forEach(RecordLaws.of(Forest::class.java)::check)
     }
 }

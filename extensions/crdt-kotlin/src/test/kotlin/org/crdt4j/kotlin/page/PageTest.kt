@@ -21,6 +21,7 @@ import kotlinx.coroutines.test.runTest
 import kotlinx.coroutines.withContext
 import org.crdt4j.error.IncompatibleTypeException
 import org.crdt4j.error.LimitExceededException
+import org.crdt4j.house.Scale
 import org.crdt4j.kotlin.*
 import org.crdt4j.kotlin.page.second.Plan as SecondPlan
 import org.crdt4j.kotlin.page.second.Task as SecondTask
@@ -142,7 +143,7 @@ class PageTest {
     @Test
     fun aStoredPlanNeverAppearsAsEmptyAndSent() = patiently {
         data.space("home").document("plan").write(Plan(tasks = List(50) { Task("Task $it") }))
-        repeat(5) { device ->
+        repeat(Scale.of(2, 5)) { device ->
             val space = phoneOf("user-$device").space("home")
             repeat(10) { // the first opening follows the first login
                 val screen = CoroutineScope(Dispatchers.Unconfined)
@@ -216,7 +217,7 @@ class PageTest {
     fun theProgramPrintsWhatItSays_andEnds(name: String, subpackage: String) {
         val (output, errors) = listOf("output", "errors").map(folder::resolve)
         val java = File(System.getProperty("java.home"), "bin/java").path
-        val program = ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "org.crdt4j.kotlin.page.$subpackage.${name}Kt")
+        val program = ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "org.crdt4j.kotlin.page.$subpackage.${name}Kt")
             .apply { environment()["CLASSPATH"] = System.getProperty("java.class.path") }
             .redirectOutput(output)
             .redirectError(errors)
