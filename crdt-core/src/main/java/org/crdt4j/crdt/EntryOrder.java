@@ -4,7 +4,6 @@ package org.crdt4j.crdt;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
@@ -95,12 +94,11 @@ final class EntryOrder<K, S extends DotStore<S>> implements DotConsumer {
         }
     }
 
-    private int[] byOrigin() {
-        return IntStream.range(0, origins.size())
-                .boxed()
-                .sorted((one, other) -> origins.get(one).compareTo(origins.get(other)))
-                .mapToInt(Integer::intValue)
-                .toArray();
+    private Integer[] byOrigin() {
+        Integer[] numbers = new Integer[origins.size()];
+        Arrays.setAll(numbers, number -> number);
+        Arrays.sort(numbers, (one, other) -> origins.get(one).compareTo(origins.get(other)));
+        return numbers;
     }
 
     private void orderGroup(int from, int to) {
