@@ -29,29 +29,32 @@ import org.jspecify.annotations.Nullable;
 public final class CollectionClasses {
 
     /** The class that stands for the declared types which it implements. */
-    private record Standard(Class<?> kind, Class<?> type, UnaryOperator<Object> copy) {}
+    private record Standard(Class<?> kind, Class<?> type, UnaryOperator<Object> copy) {
 
-    @SuppressWarnings("JdkObsolete") // the only list of the JDK that is a queue
-    private static final List<Standard> STANDARD = List.of(
-            new Standard(List.class, ArrayList.class, value -> new ArrayList<>((List<?>) value)),
-            new Standard(List.class, LinkedList.class, value -> new LinkedList<>((List<?>) value)),
-            new Standard(Set.class, LinkedHashSet.class, value -> new LinkedHashSet<>((Set<?>) value)),
-            new Standard(Map.class, LinkedHashMap.class, value -> new LinkedHashMap<>((Map<?, ?>) value)),
-            new Standard(Map.class, TreeMap.class, value -> new TreeMap<>((Map<?, ?>) value)),
-            new Standard(Map.class, ConcurrentHashMap.class, value -> new ConcurrentHashMap<>((Map<?, ?>) value)),
-            new Standard(
-                    Map.class, ConcurrentSkipListMap.class, value -> new ConcurrentSkipListMap<>((Map<?, ?>) value)),
-            new Standard(
-                    Map.Entry.class,
-                    AbstractMap.SimpleEntry.class,
-                    value -> new AbstractMap.SimpleEntry<>((Map.Entry<?, ?>) value)));
+        @SuppressWarnings("JdkObsolete") // the only list of the JDK that is a queue
+        static final List<Standard> ALL = List.of(
+                new Standard(List.class, ArrayList.class, value -> new ArrayList<>((List<?>) value)),
+                new Standard(List.class, LinkedList.class, value -> new LinkedList<>((List<?>) value)),
+                new Standard(Set.class, LinkedHashSet.class, value -> new LinkedHashSet<>((Set<?>) value)),
+                new Standard(Map.class, LinkedHashMap.class, value -> new LinkedHashMap<>((Map<?, ?>) value)),
+                new Standard(Map.class, TreeMap.class, value -> new TreeMap<>((Map<?, ?>) value)),
+                new Standard(Map.class, ConcurrentHashMap.class, value -> new ConcurrentHashMap<>((Map<?, ?>) value)),
+                new Standard(
+                        Map.class,
+                        ConcurrentSkipListMap.class,
+                        value -> new ConcurrentSkipListMap<>((Map<?, ?>) value)),
+                new Standard(
+                        Map.Entry.class,
+                        AbstractMap.SimpleEntry.class,
+                        value -> new AbstractMap.SimpleEntry<>((Map.Entry<?, ?>) value)));
+    }
 
     private CollectionClasses() {}
 
     /** Returns the copies of a general collection in the usual classes of the JDK, for a reader whose declared type is not known. */
     public static List<Object> usualCopiesOf(Object general) {
         return Stream.concat(
-                        STANDARD.stream()
+                        Standard.ALL.stream()
                                 .filter(each -> each.kind.isInstance(general))
                                 .map(Standard::type),
                         general instanceof Set ? Stream.of(TreeSet.class, EnumSet.class) : Stream.of(EnumMap.class))
@@ -93,7 +96,7 @@ public final class CollectionClasses {
             return new TreeSet<>((Collection<?>) general);
         }
         boolean isAbstract = Modifier.isAbstract(type.getModifiers());
-        for (Standard standard : STANDARD) {
+        for (Standard standard : Standard.ALL) {
             if (standard.kind.isInstance(general)
                     && (isAbstract ? type.isAssignableFrom(standard.type) : type == standard.type)) {
                 return standard.copy.apply(general);

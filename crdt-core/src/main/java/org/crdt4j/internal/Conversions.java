@@ -33,7 +33,7 @@ public final class Conversions {
     private static @Nullable Conversion of(Type declared, boolean isPart) {
         Class<?> type = GenericType.classOf(declared);
         if (DurationBits.isType(declared)) {
-            return KotlinValues.OF_DURATION;
+            return KotlinValues.ofDuration();
         }
         if (Wrappers.isContainer(type) && declared instanceof ParameterizedType) {
             List<Type> arguments = GenericType.argumentsOf(declared);

@@ -40,13 +40,6 @@ final class KotlinValues {
         }
     }
 
-    /** Converts {@link DurationBits}. A number that release 0.4.0 has stored is shown as it is. */
-    static final Conversion OF_DURATION = new Counterpart(
-            Long.class,
-            Duration.class,
-            bits -> DurationBits.toDuration((Long) bits),
-            duration -> DurationBits.of((Duration) duration));
-
     private KotlinValues() {}
 
     /** Returns the conversion of a class, or null if it is none of these. */
@@ -61,6 +54,15 @@ final class KotlinValues {
         } catch (ReflectiveOperationException removed) {
             throw Shrinking.refusal(type, "a member is missing (" + removed.getMessage() + ")");
         }
+    }
+
+    /** Converts {@link DurationBits}. A number that release 0.4.0 has stored is shown as it is. */
+    static Conversion ofDuration() {
+        return new Counterpart(
+                Long.class,
+                Duration.class,
+                bits -> DurationBits.toDuration((Long) bits),
+                duration -> DurationBits.of((Duration) duration));
     }
 
     private static Conversion ofInstant(Class<?> type) throws ReflectiveOperationException {

@@ -35,7 +35,7 @@ final class ColdStartTest {
 
     @Test
     void counter_loadsNoOtherType() throws Exception {
-        check("counter", 700, "sequence.", "sketch.", "tree.", "op.OpText");
+        check("counter", 700, "sequence.", "sketch.", "tree.", "op.OpText", "codec.Times");
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,7 +13,6 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.OnDemand;
-import org.crdt4j.platform.Streams;
 import org.crdt4j.replica.message.EmptySince;
 
 /** Tracks which objects are empty or deleted, and since when. */
@@ -84,10 +84,13 @@ final class EmptyObjects {
     /** Returns the objects that have been empty for this long, counted from the first call that found them empty. Visits no others. */
     List<ObjectEntry<?, ?, ?>> emptyFor(long millis, long nowMillis) {
         begin(nowMillis);
-        List<ObjectEntry<?, ?, ?>> due = Streams.takeWhile(
-                        byTime.entrySet().stream(), empty -> nowMillis - empty.getKey() >= millis)
-                .flatMap(empty -> empty.getValue().stream())
-                .toList();
+        List<ObjectEntry<?, ?, ?>> due = new ArrayList<>();
+        for (var empty : byTime.entrySet()) {
+            if (nowMillis - empty.getKey() < millis) {
+                break;
+            }
+            due.addAll(empty.getValue());
+        }
         return due.stream().filter(this::check).toList();
     }
 

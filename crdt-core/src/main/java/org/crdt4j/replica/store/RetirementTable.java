@@ -3,7 +3,6 @@ package org.crdt4j.replica.store;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,12 +32,6 @@ public final class RetirementTable implements Delta<RetirementTable> {
             EMPTY,
             context -> new Live(),
             WireFormat.of(WireFormat.set(), RetirementTable::elements, RetirementTable::of));
-
-    private static final Comparator<Retirement> ORDER = Comparator.comparing(Retirement::gone)
-            .thenComparing(Retirement::by)
-            .thenComparingLong(Retirement::event)
-            .thenComparingLong(Retirement::last)
-            .thenComparing(Retirement::isProvisional);
 
     private final Retirement[] rows;
 
@@ -92,7 +85,7 @@ public final class RetirementTable implements Delta<RetirementTable> {
                 rows.add(row);
             }
         }
-        rows.sort(ORDER);
+        rows.sort(Retirement.ORDER);
         return new RetirementTable(rows.toArray(Retirement[]::new), Elements.copyOf(others));
     }
 
@@ -113,7 +106,7 @@ public final class RetirementTable implements Delta<RetirementTable> {
                 .map(row -> row.by().equals(first.replica()) && row.event() >= first.counter()
                         ? new Retirement(row.gone(), row.last(), next, row.event(), row.isProvisional())
                         : row)
-                .sorted(ORDER)
+                .sorted(Retirement.ORDER)
                 .toArray(Retirement[]::new);
         return new RetirementTable(renamed, others);
     }
@@ -127,7 +120,7 @@ public final class RetirementTable implements Delta<RetirementTable> {
         while (mine < rows.length || theirs < other.rows.length) {
             int order = mine == rows.length
                     ? 1
-                    : theirs == other.rows.length ? -1 : ORDER.compare(rows[mine], other.rows[theirs]);
+                    : theirs == other.rows.length ? -1 : Retirement.ORDER.compare(rows[mine], other.rows[theirs]);
             joined[size++] = order <= 0 ? rows[mine] : other.rows[theirs];
             mine += order <= 0 ? 1 : 0;
             theirs += order >= 0 ? 1 : 0;

@@ -38,6 +38,12 @@ public final class Retirements {
      */
     public record Retirement(ReplicaId gone, long last, ReplicaId by, long event, boolean isProvisional) {
 
+        static final Comparator<Retirement> ORDER = Comparator.comparing(Retirement::gone)
+                .thenComparing(Retirement::by)
+                .thenComparingLong(Retirement::event)
+                .thenComparingLong(Retirement::last)
+                .thenComparing(Retirement::isProvisional);
+
         /* Marks a provisional one. */
         private static final String LEADING_ZERO = "=0";
 
