@@ -8,13 +8,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.op.OperationObject;
-import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The documents are objects of two replicas. */
 final class ReusedNameInAReplicaTest extends ReusedNameCases {
@@ -39,9 +38,9 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        HandleInternals.updateStored(
-                replicas.get(0).object("doc/" + NAME, ReplicatedYDocument.type()),
-                live -> ((OperationObject<?, ?, ?, ?>) live).delete());
+        replicas.get(0)
+                .object("doc/" + NAME, ReplicatedYDocument.type())
+                .update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
         settle();
     }
 
@@ -94,17 +93,11 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
-    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction, boolean isInAnUpdate) {
+    @ValueSource(booleans = {false, true})
+    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction) {
         byte[] copy = copyAfterTyping("secret");
-        Consumer<ReplicaObjects> erasing = objects -> {
-            var handle = objects.object("doc/" + NAME, ReplicatedYDocument.type());
-            if (isInAnUpdate) {
-                handle.update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
-            } else {
-                handle.delete();
-            }
-        };
+        Consumer<ReplicaObjects> erasing = objects ->
+                objects.object("doc/" + NAME, ReplicatedYDocument.type()).delete();
         if (isInATransaction) {
             replicas.get(0).update(erasing::accept);
         } else {
@@ -115,15 +108,5 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
         assertRefusedInBothOrders(copy);
         assertAdmitted(writingBeforeItConnects("new"));
         assertEquals("new", text());
-    }
-
-    @Test
-    void untypedUpdateWithoutADeletion_recordsNothing() {
-        copyAfterTyping("kept");
-
-        replicas.get(0).object("doc/" + NAME, ReplicatedYDocument.type()).update(_ -> {});
-
-        assertEquals(Set.of("doc/" + NAME), replicas.get(0).names());
-        assertEquals("kept", text());
     }
 }

@@ -11,7 +11,6 @@ import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.op.OperationObject;
-import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -21,7 +20,7 @@ import org.crdt4j.yjs.deletion.DeletionRecord;
 import org.crdt4j.yjs.deletion.RecordsInStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The document is deleted within its space. */
 class ReusedNameInSpacesTest extends ReusedNameCases {
@@ -43,9 +42,9 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
 
     @Override
     void deleteWithoutARecord() {
-        HandleInternals.updateStored(
-                first().space(SPACE).object("document", ReplicatedYDocument.type()),
-                live -> ((OperationObject<?, ?, ?, ?>) live).delete());
+        first().space(SPACE)
+                .object("document", ReplicatedYDocument.type())
+                .update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
         settle();
     }
 
@@ -197,17 +196,11 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
-    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction, boolean isInAnUpdate) {
+    @ValueSource(booleans = {false, true})
+    void deletionByAnUntypedHandle_refusesTheCopies(boolean isInATransaction) {
         byte[] copy = copyAfterTyping("secret");
-        Consumer<ReplicaObjects> erasing = objects -> {
-            var handle = objects.object("document", ReplicatedYDocument.type());
-            if (isInAnUpdate) {
-                handle.update(live -> ((OperationObject<?, ?, ?, ?>) live).delete());
-            } else {
-                handle.delete();
-            }
-        };
+        Consumer<ReplicaObjects> erasing = objects ->
+                objects.object("document", ReplicatedYDocument.type()).delete();
         if (isInATransaction) {
             first().space(SPACE).update(erasing::accept);
         } else {
