@@ -37,7 +37,7 @@ final class OutcomesSimulationTest {
     private static final Path TRACES = Path.of("target", "simulation");
 
     /** A call that waits for another thread never returns in a simulation. */
-    private static final Duration HANGING = Duration.ofMinutes(2);
+    private static final Duration HANGING = Duration.ofMinutes(10);
 
     private record Failure(Throwable cause, List<String> steps, List<String> trace) {
 
