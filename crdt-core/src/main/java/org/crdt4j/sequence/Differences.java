@@ -2,7 +2,7 @@
 package org.crdt4j.sequence;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -124,9 +124,9 @@ final class Differences {
             add(range);
             return;
         }
-        List<int[]> reached = search(range);
-        if (!reached.isEmpty()) {
-            trace(range, reached).forEach(this::add);
+        List<Hunk> steps = search(range);
+        if (!steps.isEmpty()) {
+            steps.forEach(this::add);
             return;
         }
         List<Matches.Match> matches = depth == 0 ? List.of() : elements.matchesIn(range);
@@ -163,51 +163,69 @@ final class Differences {
         }
     }
 
-    /* Returns, for each number of differences, the furthest index in the first sequence on each diagonal; nothing if there are too many. */
-    private List<int[]> search(Hunk range) {
-        List<int[]> reached = new ArrayList<>();
+    /* Returns a hunk for each inserted or removed element; nothing if there are too many. For each number of differences and each diagonal,
+     * it remembers only one bit: whether an insert has led there. */
+    private List<Hunk> search(Hunk range) {
+        BitSet inserts = new BitSet();
         int most = (int) Math.min(MAX, (long) range.to - range.from + range.otherTo - range.otherFrom);
         int[] furthest = new int[2 * most + 3];
         int middle = most + 1;
         int shift = range.otherFrom - range.from;
         furthest[middle + 1] = range.from;
         for (int count = 0; count <= most; count++) {
-            reached.add(Arrays.copyOfRange(furthest, middle - count - 1, middle + count + 2));
             for (int diagonal = -count; diagonal <= count; diagonal += 2) {
                 int at = middle + diagonal;
                 boolean isInsert = diagonal == -count || (diagonal != count && furthest[at - 1] < furthest[at + 1]);
-                int x = isInsert ? furthest[at + 1] : furthest[at - 1] + 1;
-                int y = x - diagonal + shift;
-                while (x < range.to && y < range.otherTo && elements.areSame(x, y)) {
-                    x++;
-                    y++;
+                if (isInsert) {
+                    inserts.set(bitOf(count, diagonal));
                 }
-                furthest[at] = x;
-                if (x >= range.to && y >= range.otherTo) {
-                    return reached;
+                int x = isInsert ? furthest[at + 1] : furthest[at - 1] + 1;
+                furthest[at] = x + commonLength(range, x, x - diagonal + shift);
+                if (furthest[at] >= range.to && furthest[at] - diagonal + shift >= range.otherTo) {
+                    return stepsOf(range, pathTo(count, diagonal, inserts));
                 }
             }
         }
         return List.of();
     }
 
-    /* Follows the path of the search backwards, and returns a hunk for each inserted or removed element. */
-    private static List<Hunk> trace(Hunk range, List<int[]> reached) {
-        List<Hunk> steps = new ArrayList<>();
-        int shift = range.otherFrom - range.from;
-        int diagonal = range.to - range.otherTo + shift;
-        for (int count = reached.size() - 1; count > 0; count--) {
-            int[] furthest = reached.get(count);
-            int middle = count + 1;
-            boolean isInsert = diagonal == -count
-                    || (diagonal != count && furthest[middle + diagonal - 1] < furthest[middle + diagonal + 1]);
-            diagonal += isInsert ? 1 : -1;
-            int x = furthest[middle + diagonal];
-            int y = x - diagonal + shift;
-            steps.add(isInsert ? new Hunk(x, x, y, y + 1) : new Hunk(x, x + 1, y, y));
+    private static int bitOf(int count, int diagonal) {
+        return (count * (count + 1) + count + diagonal) / 2;
+    }
+
+    private int commonLength(Hunk range, int x, int y) {
+        int most = Math.min(range.to - x, range.otherTo - y);
+        int length = 0;
+        while (length < most && elements.areSame(x + length, y + length)) {
+            length++;
         }
-        Collections.reverse(steps);
-        return steps;
+        return length;
+    }
+
+    /* Follows the search backwards, and returns for each difference whether it is an insert. */
+    private static boolean[] pathTo(int differences, int lastDiagonal, BitSet inserts) {
+        boolean[] path = new boolean[differences];
+        int diagonal = lastDiagonal;
+        for (int count = differences; count > 0; count--) {
+            path[count - 1] = inserts.get(bitOf(count, diagonal));
+            diagonal += path[count - 1] ? 1 : -1;
+        }
+        return path;
+    }
+
+    /* The path misses the end, and gives nothing, only if the equals and hashCode of some elements disagree. */
+    private List<Hunk> stepsOf(Hunk range, boolean[] path) {
+        List<Hunk> steps = new ArrayList<>(path.length);
+        int x = range.from;
+        int y = range.otherFrom;
+        for (boolean isInsert : path) {
+            Hunk step = isInsert ? new Hunk(x, x, y, y + 1) : new Hunk(x, x + 1, y, y);
+            steps.add(step);
+            int length = commonLength(range, step.to, step.otherTo);
+            x = step.to + length;
+            y = step.otherTo + length;
+        }
+        return x == range.to && y == range.otherTo ? steps : List.of();
     }
 
     /* Joins hunks that are adjacent, or become so if the later one is moved left. Without this, the elements that follow a long insert would

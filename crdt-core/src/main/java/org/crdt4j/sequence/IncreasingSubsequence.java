@@ -12,6 +12,20 @@ final class IncreasingSubsequence {
 
     /** Returns the indexes of its numbers. Negative numbers are skipped. */
     static BitSet longestIn(int[] numbers) {
+        BitSet indexes = new BitSet(numbers.length);
+        int last = NONE;
+        for (int index = 0; index < numbers.length; index++) {
+            if (numbers[index] > last) {
+                indexes.set(index);
+                last = numbers[index];
+            } else if (numbers[index] >= 0) {
+                return search(numbers);
+            }
+        }
+        return indexes;
+    }
+
+    private static BitSet search(int[] numbers) {
         int[] previous = new int[numbers.length];
         int[] ends = new int[numbers.length];
         int length = 0;
