@@ -6,6 +6,7 @@ import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.internal.BinarySearch;
 import org.crdt4j.internal.Intervals;
 import org.crdt4j.serial.CrdtSerializer;
@@ -196,6 +197,17 @@ public final class CausalContext implements DotCover, Serializable {
         }
         MutableCausalContext joined = new MutableCausalContext(this);
         return joined.addAll(other) ? joined.snapshot() : this;
+    }
+
+    /** Returns this context with a further event. That is cheapest for the next event of its only replica. */
+    @InternalApi
+    public CausalContext with(ReplicaId origin, long counter) {
+        if (origins.length != 1 || !origins[0].equals(origin) || Intervals.max(numbers[0]) != counter - 1) {
+            return join(of(origin, counter));
+        }
+        long[] extended = numbers[0].clone();
+        extended[extended.length - 1] = counter;
+        return new CausalContext(origins, new long[][] {extended});
     }
 
     /**

@@ -123,6 +123,21 @@ class CausalContextTest {
     }
 
     @Test
+    void furtherEvent_isAddedAnywhere_andLeavesTheContextAlone() {
+        List<Dot> dots = List.of(new Dot(A, 1), new Dot(A, 2), new Dot(A, 4), new Dot(A, 5), new Dot(B, 5));
+        for (Dot first : dots) {
+            for (Dot second : dots) {
+                for (Dot third : dots) {
+                    CausalContext two = CausalContext.of(first, second);
+
+                    assertEquals(CausalContext.of(first, second, third), two.with(third.replica(), third.counter()));
+                    assertEquals(CausalContext.of(first, second), two);
+                }
+            }
+        }
+    }
+
+    @Test
     void interval_hasItsDotsOrIsRefused() {
         assertEquals(CausalContext.of(new Dot(A, 2), new Dot(A, 3)), CausalContext.ofInterval(A, 2, 3));
         assertThrows(IllegalArgumentException.class, () -> CausalContext.ofInterval(A, 0, 3));
