@@ -40,7 +40,7 @@ record KeptItems(SortedTree<Spot, Object> items, KeyPlaces places) {
     }
 
     /** Returns these items without those in some fields. */
-    KeptItems without(Set<FieldName> changed) {
+    KeptItems without(List<FieldName> changed) {
         SortedTree<Spot, Object> rest = items;
         for (FieldName field : changed) {
             rest = field.kind() == Kind.DOCUMENT ? rest.without(places.spotOf(field.name())) : rest;
@@ -49,7 +49,7 @@ record KeptItems(SortedTree<Spot, Object> items, KeyPlaces places) {
     }
 
     /** Returns these items in the present order of a list, with those that they {@linkplain #without lack}. */
-    KeptItems with(Set<FieldName> changed, Document list, ItemForm form, int depth) {
+    KeptItems with(List<FieldName> changed, Document list, ItemForm form, int depth) {
         Set<String> moved = new HashSet<>();
         KeyPlaces now = changed.contains(StoredItems.ORDER) ? places.in(StoredItems.orderIn(list), moved::add) : places;
         SortedTree<Spot, Object> all = items;

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
@@ -89,7 +88,7 @@ record ListForm(FieldForm item, String id, Advice advice)
     }
 
     @Override
-    public KeptItems without(KeptItems kept, Set<FieldName> fields) {
+    public KeptItems without(KeptItems kept, List<FieldName> fields) {
         return kept.without(fields);
     }
 

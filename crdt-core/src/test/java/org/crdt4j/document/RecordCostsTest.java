@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
@@ -20,6 +22,9 @@ import org.crdt4j.replica.RecordChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.crdt4j.replica.ReplicatedTable;
+import org.crdt4j.replica.ReplicatedTree;
+import org.crdt4j.tree.MovableTree;
+import org.crdt4j.tree.TreePlace;
 import org.junit.jupiter.api.Test;
 
 /** The bytes that an update of a record allocates, without those of the application's new record. */
@@ -38,6 +43,14 @@ final class RecordCostsTest {
     record Notes(@MergeAs(Kind.LIST) List<String> lines) {}
 
     record Labels(Set<String> names) {}
+
+    record Counted(String name, String city, String country) {
+        static final AtomicInteger CALLS = new AtomicInteger();
+
+        Counted {
+            CALLS.incrementAndGet();
+        }
+    }
 
     /* The least of several updates leaves out the loading of classes. */
     @SuppressWarnings("unchecked") // all versions have one class
@@ -154,8 +167,60 @@ final class RecordCostsTest {
     }
 
     @Test
+    void listenerOfATable_readsANewRecordOnce() {
+        try (Replica replica = Replica.builder("a").open()) {
+            ReplicatedTable<Integer, Counted> table = replica.table("t", Integer.class, Counted.class);
+            table.onChange((_, _) -> {});
+            Counted record = new Counted("Ann", "Cork", "Ireland");
+            Counted.CALLS.set(0);
+            replica.table("unheard", Integer.class, Counted.class).at(1).create(record);
+            int withoutListener = Counted.CALLS.getAndSet(0);
+            table.at(1).create(record);
+            assertTrue(Counted.CALLS.get() <= withoutListener + 1, Counted.CALLS + " after " + withoutListener);
+        }
+    }
+
+    @Test
+    void moveToTheEndOfTheSameParent_listsNoSibling() {
+        try (Replica replica = Replica.builder("a").open()) {
+            ReplicatedTree<Integer, Labels> tree =
+                    replica.tree("tree", replica.table("t", Integer.class, Labels.class));
+            replica.operations("tree", MovableTree.<Integer, Object>type()).update(it -> it.addTop(0, 0, ""));
+            for (int id = 1; id < 3 * ITEMS; id++) {
+                int node = id;
+                replica.operations("tree", MovableTree.<Integer, Object>type()).update(it -> it.addTop(node, ""));
+            }
+            assertBytes(9_000, id -> tree.move(id, new TreePlace.Top<>()));
+            assertEquals(List.of(1, 2, 3, 4, 5), tree.tops().subList(3 * ITEMS - 5, 3 * ITEMS));
+        }
+    }
+
+    @Test
+    void readAfterANewElement_sharesTheSet_andLeavesEarlierReadsAlone() {
+        Document document = new Document();
+        document.write(new Labels(Set.copyOf(lines(0))));
+        Labels first = document.read(Labels.class);
+        assertBytes(18_000, turn -> {
+            document.at("names").add("new " + turn);
+            assertTrue(document.read(Labels.class).names().contains("new " + turn));
+        });
+        Document other = document.fork();
+        document.join(other.at("names").remove("line 1"));
+        document.join(other.at("names").add("of another"));
+        assertEquals(Set.copyOf(lines(0)), first.names());
+        assertEquals(ITEMS + 5, document.read(Labels.class).names().size());
+        assertThrows(UnsupportedOperationException.class, () -> first.names().remove("line 2"));
+    }
+
+    @Test
+    void reversedList_keepsNoTableOfItsSearch() {
+        List<String> lines = lines(0).subList(0, 300);
+        assertAtMost(900_000, version -> new Notes(version % 2 == 0 ? lines : lines.reversed()));
+    }
+
+    @Test
     void dropOfTheFirstValueAndANewLastOne_copyOnlyReferences() {
-        assertAtMost(170_000, version -> new Notes(lines(version).subList(version, ITEMS + version)));
+        assertAtMost(92_000, version -> new Notes(lines(version).subList(version, ITEMS + version)));
     }
 
     @Test
@@ -181,13 +246,13 @@ final class RecordCostsTest {
     void largeRecord_isWrittenOnce() {
         Discussion discussion = discussion();
         try (Replica replica = Replica.builder("a").open()) {
-            assertBytes(35_000L * ITEMS, turn -> replica.document("d" + turn).write(discussion));
+            assertBytes(19_500L * ITEMS, turn -> replica.document("d" + turn).write(discussion));
         }
     }
 
     @Test
     void changeOfOneNumber_hasNoTrial() {
-        assertAtMost(13_000, visits -> new Profile("Ann", "Cork", visits));
+        assertAtMost(7_200, visits -> new Profile("Ann", "Cork", visits));
     }
 
     @Test
@@ -204,7 +269,7 @@ final class RecordCostsTest {
 
     @Test
     void newItemOfAListById_opensNoOtherItem() {
-        assertAtMost(90_000, version -> {
+        assertAtMost(55_000, version -> {
             List<Comment> comments = new ArrayList<>();
             lines(version).forEach(id -> comments.add(new Comment(id, "text")));
             return new Discussion(comments);
@@ -213,7 +278,7 @@ final class RecordCostsTest {
 
     @Test
     void newLastValueOfAList_comparesOnlyTheEnds() {
-        assertAtMost(160_000, version -> new Notes(lines(version)));
+        assertAtMost(56_000, version -> new Notes(lines(version)));
     }
 
     @Test
