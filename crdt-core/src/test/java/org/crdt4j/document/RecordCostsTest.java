@@ -18,6 +18,7 @@ import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.crdt4j.platform.ObjectSizes;
 import org.crdt4j.replica.RecordChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
@@ -220,7 +221,8 @@ final class RecordCostsTest {
 
     @Test
     void dropOfTheFirstValueAndANewLastOne_copyOnlyReferences() {
-        assertAtMost(92_000, version -> new Notes(lines(version).subList(version, ITEMS + version)));
+        assertAtMost(
+                ObjectSizes.scaled(92_000), version -> new Notes(lines(version).subList(version, ITEMS + version)));
     }
 
     @Test
@@ -246,13 +248,15 @@ final class RecordCostsTest {
     void largeRecord_isWrittenOnce() {
         Discussion discussion = discussion();
         try (Replica replica = Replica.builder("a").open()) {
-            assertBytes(19_500L * ITEMS, turn -> replica.document("d" + turn).write(discussion));
+            assertBytes(
+                    ObjectSizes.scaled(19_500) * ITEMS,
+                    turn -> replica.document("d" + turn).write(discussion));
         }
     }
 
     @Test
     void changeOfOneNumber_hasNoTrial() {
-        assertAtMost(7_200, visits -> new Profile("Ann", "Cork", visits));
+        assertAtMost(ObjectSizes.scaled(7_200), visits -> new Profile("Ann", "Cork", visits));
     }
 
     @Test
@@ -269,7 +273,7 @@ final class RecordCostsTest {
 
     @Test
     void newItemOfAListById_opensNoOtherItem() {
-        assertAtMost(55_000, version -> {
+        assertAtMost(ObjectSizes.scaled(55_000), version -> {
             List<Comment> comments = new ArrayList<>();
             lines(version).forEach(id -> comments.add(new Comment(id, "text")));
             return new Discussion(comments);
@@ -278,7 +282,7 @@ final class RecordCostsTest {
 
     @Test
     void newLastValueOfAList_comparesOnlyTheEnds() {
-        assertAtMost(56_000, version -> new Notes(lines(version)));
+        assertAtMost(ObjectSizes.scaled(56_000), version -> new Notes(lines(version)));
     }
 
     @Test
