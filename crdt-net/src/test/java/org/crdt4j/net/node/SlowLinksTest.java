@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Reaction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -192,6 +193,39 @@ final class SlowLinksTest {
         assertTrue(figures.pushes() <= 1.1, figures::toString);
         assertTrue(figures.worst() < 1000, figures::toString);
         assertTrue(figures.idleFrames() <= 7, figures::toString);
+    }
+
+    /* A node drops a request while the missing changes may be in transit. It must not take that request for the beginning of an answer. */
+    @Test
+    void requestsThatCross_areRepeatedBeforeAnAnswerWouldTimeOut() {
+        for (long seed : Scale.seeds(60, 400)) {
+            long millis = millisToRepairLostPushes(seed);
+            assertTrue(millis < NodeTimers.standard().silence().toMillis(), millis + " ms, seed " + seed);
+        }
+    }
+
+    private long millisToRepairLostPushes(long seed) {
+        SplittableRandom choice = new SplittableRandom(seed);
+        SimulatedCluster<Noting> pair = new SimulatedCluster<>(seed, Noting::new);
+        pair.farthest = Duration.ofMillis(choice.nextInt(50, 500));
+        pair.nearest = pair.farthest;
+        List<SimulatedNode<Noting>> nodes = pair.mesh(2);
+        pair.run(Duration.ofSeconds(5));
+        nodes.getFirst().side = 1;
+        nodes.forEach(node -> node.replica.replica.counter("sold").increment());
+        pair.run(pair.farthest.plusMillis(10));
+        pair.heal();
+        int rounds = choice.nextInt(1, 12);
+        for (int round = 0; round < rounds; round++) {
+            nodes.forEach(node -> node.replica.replica.counter("sold").increment());
+            pair.run(Duration.ofMillis(choice.nextInt(400)));
+        }
+        long lastChange = pair.now;
+        pair.runUntil(
+                () -> nodes.stream()
+                        .allMatch(node -> node.replica.replica.counter("sold").value() == 2 + 2 * rounds),
+                Duration.ofMinutes(1));
+        return TimeUnit.NANOSECONDS.toMillis(pair.now - lastChange);
     }
 
     /* The links are still being opened, while changes continue. */
