@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.internal.Contents;
@@ -49,14 +50,15 @@ final class ChangedItems {
      */
     static @Nullable ChangedItems between(
             ItemForm form, List<?> before, List<?> after, Supplier<@Nullable KeptItems> present) {
-        ChangedItems changes = new ChangedItems(form, before, after);
-        if (changes.haveSameIds(after.iterator(), after.size())) {
-            return changes.compareInPlace() ? changes : null;
+        ChangedItems inPlace = new ChangedItems(form, before, after);
+        if (inPlace.allPairsPass(after.iterator(), after.size(), inPlace::compareInPlace)) {
+            return inPlace;
         }
+        ChangedItems changes = new ChangedItems(form, before, after);
         KeptItems kept = present.get();
         boolean isCurrent = kept != null
                 && kept.areAllOrdered()
-                && changes.haveSameIds(kept.items().values(), kept.items().size());
+                && changes.allPairsPass(kept.items().values(), kept.items().size(), form::haveOneId);
         return kept != null && isCurrent && changes.compareWith(kept) ? changes : null;
     }
 
@@ -66,26 +68,22 @@ final class ChangedItems {
         return before == one && after == other;
     }
 
-    private boolean haveSameIds(Iterator<?> others, int size) {
+    @SuppressWarnings("ReferenceEquality") // most unchanged items are the same object
+    private boolean allPairsPass(Iterator<?> others, int size, BiPredicate<Object, Object> test) {
         if (before.size() != size) {
             return false;
         }
         for (Object old : before) {
-            if (!form.haveOneId(old, others.next())) {
+            Object other = others.next();
+            if (old != other && !test.test(old, other)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean compareInPlace() {
-        Iterator<?> changed = after.iterator();
-        for (Object old : before) {
-            if (!compare(old, changed.next())) {
-                return false;
-            }
-        }
-        return true;
+    private boolean compareInPlace(Object old, Object now) {
+        return form.haveOneId(old, now) && compare(old, now);
     }
 
     private boolean compare(Object old, Object now) {

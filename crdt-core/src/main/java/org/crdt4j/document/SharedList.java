@@ -4,13 +4,18 @@ package org.crdt4j.document;
 import java.io.Serializable;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
-import java.util.RandomAccess;
+import java.util.List;
 import org.crdt4j.internal.SortedTree;
+import org.jspecify.annotations.Nullable;
 
-/** The values of a tree as an immutable list, which shares its unchanged parts with other versions of that tree. */
+/**
+ * The values of a tree as an immutable list, which shares its unchanged parts with other versions of that tree. It is not {@link
+ * java.util.RandomAccess}, since a loop by index would descend the tree for each item.
+ */
 @SuppressWarnings("serial") // an ArrayList is written in its place
-final class SharedList extends AbstractList<Object> implements RandomAccess, Serializable {
+final class SharedList extends AbstractList<Object> implements Serializable {
 
     private final SortedTree<?, Object> tree;
 
@@ -31,6 +36,22 @@ final class SharedList extends AbstractList<Object> implements RandomAccess, Ser
     @Override
     public Iterator<Object> iterator() {
         return tree.values();
+    }
+
+    @Override
+    public Object[] toArray() {
+        return tree.valueArray();
+    }
+
+    /* The inherited form gets each item by its index. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof List<?> list && size() == list.size() && Arrays.equals(toArray(), list.toArray());
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(toArray());
     }
 
     private Object writeReplace() {

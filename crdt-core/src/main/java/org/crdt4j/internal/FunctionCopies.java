@@ -22,12 +22,16 @@ public final class FunctionCopies {
 
     /** Returns what a reader shows for a stored value, or for a collection of them. The function gets one copy of each value. */
     public static <T extends @Nullable Object> T values(@Nullable FunctionCopies copies, T stored) {
-        return copies == null || stored == null || ImmutableValues.STORED.include(stored) ? stored : copies.ofValues().valueOfChangeable(stored);
+        return copies == null || stored == null || ImmutableValues.STORED.include(stored)
+                ? stored
+                : copies.ofValues().valueOfChangeable(stored);
     }
 
     /** Like {@link #values}, for keys and for the elements of sets, which the function may look up again. */
     public static <T extends @Nullable Object> T keys(@Nullable FunctionCopies copies, T stored) {
-        return copies == null || stored == null || ImmutableValues.STORED.include(stored) ? stored : copies.ofKeys().valueOfChangeable(stored);
+        return copies == null || stored == null || ImmutableValues.STORED.include(stored)
+                ? stored
+                : copies.ofKeys().valueOfChangeable(stored);
     }
 
     /** Notes that the function has got an object whose readers the application has written, and which therefore shows what it stores. */

@@ -261,19 +261,50 @@ public final class SortedTree<K, V> implements Iterable<Map.Entry<K, V>> {
     /** {@return an iterator of the values, in the ascending order of their keys} */
     public Iterator<V> values() {
         return new Iterator<>() {
-            private final Walk walk = new Walk(root, 0);
+            private Object[] leaf = NO_ENTRIES.slots;
+            private int index;
+            private int rank;
 
             @Override
             public boolean hasNext() {
-                return !walk.isDone();
+                return rank < root.size;
             }
 
             @Override
             public V next() {
-                walk.descendToEntry();
-                return cast(walk.take());
+                if (index == leaf.length) {
+                    leaf = leafFrom(rank);
+                    index = 0;
+                }
+                rank++;
+                return cast(leaf[index++]);
             }
         };
+    }
+
+    /** {@return a new array of the values, in the ascending order of their keys} */
+    public Object[] valueArray() {
+        Object[] values = new Object[root.size];
+        for (int rank = 0; rank < values.length; ) {
+            Object[] leaf = leafFrom(rank);
+            System.arraycopy(leaf, 0, values, rank, leaf.length);
+            rank += leaf.length;
+        }
+        return values;
+    }
+
+    /* Returns the values of the leaf that begins at a rank. */
+    private Object[] leafFrom(int rank) {
+        if (rank == root.size) {
+            throw new NoSuchElementException();
+        }
+        Node node = root;
+        for (int rest = rank; node.height > 0; ) {
+            int child = node.childAt(rest);
+            rest -= node.start(child);
+            node = node.child(child);
+        }
+        return node.slots;
     }
 
     /** Passes on all entries in ascending order. */

@@ -2,6 +2,8 @@
 package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.RandomAccess;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
@@ -223,6 +226,30 @@ final class RecordCostsTest {
     void dropOfTheFirstValueAndANewLastOne_copyOnlyReferences() {
         assertAtMost(
                 ObjectSizes.scaled(92_000), version -> new Notes(lines(version).subList(version, ITEMS + version)));
+    }
+
+    @Test
+    void listOfARead_asksForNoLoopByIndex_andEqualsOtherLists() {
+        Document document = new Document();
+        document.write(discussion());
+        List<Comment> read = document.read(Discussion.class).comments();
+        List<Comment> plain = new ArrayList<>(discussion().comments());
+        assertFalse(read instanceof RandomAccess);
+        assertEquals(read, plain);
+        assertEquals(plain.hashCode(), read.hashCode());
+        read.toArray()[0] = null;
+        assertEquals(plain, read);
+        assertNotEquals(read, plain.subList(1, ITEMS));
+        plain.set(ITEMS - 1, null);
+        assertNotEquals(read, plain);
+    }
+
+    @Test
+    void editBeforeAMovedItem_isWrittenWithTheMove() {
+        assertEditOfComments(130_000, (comments, turn) -> {
+            comments.set(0, new Comment(comments.getFirst().id(), "edit " + turn));
+            comments.add(900, comments.remove(turn));
+        });
     }
 
     @Test

@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,6 +74,12 @@ class SortedTreeTest {
         assertEquals(List.copyOf(model.entrySet()), entries, seed);
         assertEquals(entries, listOf(tree), seed);
         assertEquals(model.size(), tree.size(), seed);
+        List<Object> values = new ArrayList<>();
+        Iterator<Object> iterator = tree.values();
+        iterator.forEachRemaining(values::add);
+        assertThrows(NoSuchElementException.class, iterator::next, seed);
+        assertEquals(List.copyOf(model.values()), values, seed);
+        assertEquals(values, Arrays.asList(tree.valueArray()), seed);
         for (int count = 0; count < 8; count++) {
             int key = random.nextInt(range + 2) - 1;
             int rank = model.headMap(key).size();
