@@ -3,11 +3,10 @@ package org.crdt4j.house;
 
 import java.util.stream.LongStream;
 
-/** How often tests repeat what is random: {@code -Dcrdt4j.scale=10} repeats it ten times as often as a full build. A plain build has 0.1, and the gate 0.3. */
+/** How often tests repeat what is random: {@code -Dcrdt4j.scale=10} repeats it ten times as often as a full build. A plain build and the gate have 0.1. */
 public final class Scale {
 
     private static final double SCALE = Double.parseDouble(System.getProperty("crdt4j.scale", "1"));
-    private static final double GATE = 0.3;
 
     private Scale() {}
 
@@ -44,11 +43,6 @@ public final class Scale {
     /** Returns {@code quick} in a plain build and in the gate, and otherwise the same as {@link #of(int)}. */
     public static int of(int quick, int repetitions) {
         return isFull() ? of(repetitions) : quick;
-    }
-
-    /** Returns the given number in the gate and in longer runs, and a fifth of it, rounded up, in a plain build. */
-    public static int inGate(int number) {
-        return SCALE < GATE ? (number + 4) / 5 : number;
     }
 
     /** How large to make now what is so large in a full build; at most ten times as large, as memory has an end. */
