@@ -79,6 +79,7 @@ final class ClassesOnPostgresTest {
     }
 
     @Test
+    @Tag("long")
     void ofTwoConflictingVersionsThatStartAtOnce_oneIsRefused() {
         Store first = fixtures.listening(url);
         Store second = fixtures.listening(url);

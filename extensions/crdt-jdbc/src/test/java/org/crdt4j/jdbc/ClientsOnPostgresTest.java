@@ -69,6 +69,7 @@ final class ClientsOnPostgresTest {
     }
 
     @Test
+    @Tag("long")
     void whatARuleRefusesReachesNeitherTheDatabaseNorAnotherServer() {
         Fixtures.assumePostgres();
         String url = PostgresCluster.shared().newSchema();

@@ -53,6 +53,7 @@ final class CrashTest {
     }
 
     @Test
+    @Tag("long")
     void twoProcessesOnOneFile_loseNothingConfirmed_andReuseTwoIdentities() throws Exception {
         where = directory.resolve("db").toString();
         startWorker();

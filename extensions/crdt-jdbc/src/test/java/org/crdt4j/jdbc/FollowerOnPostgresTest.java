@@ -45,6 +45,7 @@ final class FollowerOnPostgresTest extends FollowerCases {
     }
 
     @Test
+    @Tag("long")
     void processThatHangs_losesItsTurnToAnother() throws InterruptedException {
         CountDownLatch isHanging = new CountDownLatch(1);
         CountDownLatch wakes = new CountDownLatch(1);

@@ -84,6 +84,7 @@ final class FollowersOnABadDayTest {
     }
 
     @Test
+    @Tag("long")
     void followersAndCatchUps_whoseHandlersLoadAndWriteSpaces_shareTwoConnections() throws Exception {
         HikariDataSource pool = pool(2);
         Spaces spaces = open(JdbcStore.of(pool).createSchema());
@@ -131,6 +132,7 @@ final class FollowersOnABadDayTest {
     }
 
     @Test
+    @Tag("long")
     void handlers_runTogether_ifThePoolHasRoom() throws InterruptedException {
         HikariDataSource pool = pool(6);
         Spaces spaces = open(JdbcStore.of(pool).createSchema());
@@ -147,6 +149,7 @@ final class FollowersOnABadDayTest {
     }
 
     @Test
+    @Tag("long")
     void onlyConnection_goesBackToTheStore_whenAHandlerWaitsForACommit() {
         HikariDataSource pool = pool(1);
         Spaces spaces = open(JdbcStore.of(pool, source(url)).createSchema());
@@ -164,6 +167,7 @@ final class FollowersOnABadDayTest {
     }
 
     @Test
+    @Tag("long")
     void lockedRow_delaysOnlyItsSpace_longBeforeTheTimeout() throws SQLException {
         execute(url, "create table visits (space text primary key); insert into visits values ('user/ann')");
         Spaces spaces = open(new MemoryStore());
@@ -184,6 +188,7 @@ final class FollowersOnABadDayTest {
     }
 
     @Test
+    @Tag("long")
     void endlessStatement_isEndedByTheServer_inTheTransactionOfAFramework() {
         Spaces spaces = open(new MemoryStore());
         add(spaces, "user/ann");
@@ -224,6 +229,7 @@ final class FollowersOnABadDayTest {
     }
 
     @Test
+    @Tag("long")
     void connectionsToAStandby_areDropped_andTellNoLag() throws SQLException {
         PostgresCluster primary = fixtures.closing(PostgresCluster.start("fsync=off"));
         String primaryUrl = primary.newSchema();

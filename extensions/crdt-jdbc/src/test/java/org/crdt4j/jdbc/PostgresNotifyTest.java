@@ -53,6 +53,7 @@ final class PostgresNotifyTest {
     }
 
     @Test
+    @Tag("long")
     void commitsOfSeveralProcesses_waitForTheStandbyTogether() throws Exception {
         PostgresCluster cluster = fixtures.closing(PostgresCluster.start("fsync=off"));
         String own = cluster.newSchema();
@@ -127,6 +128,7 @@ final class PostgresNotifyTest {
     }
 
     @Test
+    @Tag("long")
     void listeningThatCannotConnect_isReportedOnce_andSoIsItsRecovery() {
         Logged log = fixtures.closing(new Logged());
         PGSimpleDataSource direct = source(url.replace("/postgres?", "/unknown?"));

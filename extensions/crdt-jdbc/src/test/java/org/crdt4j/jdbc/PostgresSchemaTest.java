@@ -51,6 +51,7 @@ final class PostgresSchemaTest {
 
     /** The search path leads to no tables, so a statement with a bare name would fail. */
     @TestFactory
+    @Tag("long")
     Stream<DynamicTest> lawsHold_inASchemaOutsideThePath_whoseNameNeedsQuotes() {
         AtomicInteger count = new AtomicInteger();
         return Fixtures.laws(() -> {
@@ -92,6 +93,7 @@ final class PostgresSchemaTest {
     }
 
     @Test
+    @Tag("long")
     void followersOfTenants_keepTheirOwnProgress_inOneSchemaOrInTheirOwn() {
         Spaces first = open(JdbcStore.of(source(url)).inSchema(schema).createSchema());
         Spaces second = open(JdbcStore.of(source(url)).inSchema(other).createSchema());

@@ -123,6 +123,7 @@ final class PostgresSetupsTest {
     }
 
     @Test
+    @Tag("long")
     void readInParts_givesWhatAPlainReadGives() throws Exception {
         Store store = fixtures.direct(url);
         Lease lease = store.lease(LONG);

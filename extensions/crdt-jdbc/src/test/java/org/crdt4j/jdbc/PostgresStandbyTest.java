@@ -109,6 +109,7 @@ final class PostgresStandbyTest {
     }
 
     @Test
+    @Tag("long")
     void loadThatGetsAConnectionToAStandby_takesAnother() {
         fixtures.direct(url);
         String standby = laggingStandby();

@@ -93,6 +93,7 @@ final class QuietFollowerTest {
 
     @ParameterizedTest
     @EnumSource(Database.class)
+    @Tag("long")
     void callsThatBlock_delayOnlyTheirSpaces_whoseNextChangesFollowThem(Database kind) throws FencedException {
         open(kind);
         Consumer<String> handler = space -> {
@@ -138,6 +139,7 @@ final class QuietFollowerTest {
 
     @ParameterizedTest
     @EnumSource(Database.class)
+    @Tag("long")
     void callOfAProcessThatVanishes_isRepeatedByAnother(Database kind) throws FencedException {
         open(kind);
         change("doc/notes");

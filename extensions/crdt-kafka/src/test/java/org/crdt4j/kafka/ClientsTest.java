@@ -17,6 +17,7 @@ final class ClientsTest {
     }
 
     @Test
+    @Tag("long")
     void idleConsumersAreClosed_exceptForTwo() {
         try (Clients clients = SharedBroker.clients()) {
             long start = System.nanoTime();

@@ -142,6 +142,7 @@ final class CopiedTopicsTest {
     }
 
     @Test
+    @Tag("long")
     void wholeCopy_opensWhole_andGoesOn() throws Exception {
         fill();
         String restored = restore(read(original + ".changes"), read(original + ".states"));

@@ -29,6 +29,7 @@ import org.crdt4j.replica.ReplicatedCounter;
 import org.crdt4j.replica.ReplicatedSet;
 import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.replica.Subscription;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an application does with objects on Kafka. */
@@ -60,6 +61,7 @@ final class KafkaObjectsTest {
     record Price(String currency, int cents) {}
 
     @Test
+    @Tag("long")
     void theRecordsOfATable_areShared_butNotListed() {
         try (KafkaObjects till = builder("till").open();
                 KafkaObjects office = builder("office").open()) {
@@ -75,6 +77,7 @@ final class KafkaObjectsTest {
     }
 
     @Test
+    @Tag("long")
     void objectsAndLeases_expireAtAllInstances() {
         AtomicLong nanos = new AtomicLong();
         try (KafkaObjects till = builder("till")
@@ -134,6 +137,7 @@ final class KafkaObjectsTest {
     }
 
     @Test
+    @Tag("long")
     void burstOfSmallAndLargeChanges_arrivesWhole_andInOrder() {
         try (KafkaObjects till = builder("till").open();
                 KafkaObjects office = builder("office").open()) {
@@ -223,6 +227,7 @@ final class KafkaObjectsTest {
     }
 
     @Test
+    @Tag("long")
     void handlesOutliveTheirShards_whenThoseHaveToMakeRoom() {
         try (KafkaObjects till = builder("till-1").openShards(2).open()) {
             List<ReplicatedCounter> counters = IntStream.range(0, 8)

@@ -52,6 +52,7 @@ final class LateEventsTest {
     }
 
     @Test
+    @Tag("long")
     void actionsOfAStoppedInstance_areTakenOverAfterAMinute() {
         try (KafkaObjects a = builder("a").open()) {
             FourSystems systems = new FourSystems(a);

@@ -205,6 +205,7 @@ abstract class LifeCycleContract {
     }
 
     @Test
+    @Tag("long")
     void kept_withinTheMemory() {
         List<Integer> ids = IntStream.range(0, 15_000).boxed().toList(); // about 650 kB in each part
         try (Pod pod = open(new Settings("a", LONG, 2_000_000, replica -> {}))) {
@@ -254,6 +255,7 @@ abstract class LifeCycleContract {
     }
 
     @Test
+    @Tag("long")
     void snapshot_isDueByTheBytesOfFewChanges() {
         try (Pod pod = plain("a", LONG)) {
             for (int change = 0; change < 10; change++) {
@@ -265,6 +267,7 @@ abstract class LifeCycleContract {
     }
 
     @Test
+    @Tag("long")
     void snapshot_thatIsDue_isWrittenBeforeAShortJobEnds() {
         Pod job = plain("job", LONG);
         try (job) {
@@ -307,6 +310,7 @@ abstract class LifeCycleContract {
     }
 
     @Test
+    @Tag("long")
     void unloaded_leavesTheHeap_whileTheApplicationKeepsHandlesAndClosedSubscriptions() {
         try (Pod pod = plain("a", Duration.ofMillis(1))) {
             var counter = pod.part(0).counter("orders/0");

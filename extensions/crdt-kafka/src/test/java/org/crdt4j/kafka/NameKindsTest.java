@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ final class NameKindsTest {
     }
 
     @Test
+    @Tag("long")
     void idsWithLetters_crowdOutNoKind() {
         List<String> orders = withRandomIds("order/%s", 5);
         assertTrue(sampleOf(withRandomIds("cart/%s", 3_000), orders).containsAll(orders));
@@ -56,6 +58,7 @@ final class NameKindsTest {
     }
 
     @Test
+    @Tag("long")
     void theSampleDoesNotDependOnTheOrderInWhichShardsAreSeen() {
         List<String> names = new ArrayList<>(withRandomIds("cart/%s", 700));
         names.addAll(numbered("order/%d/items", 270));

@@ -66,6 +66,7 @@ final class OpenBytesTest {
     }
 
     @Test
+    @Tag("long")
     void closedShard_leavesTheHeap_whileABatchThatChangedItGoesOn() {
         try (KafkaObjects a = builder().openBytes(25_000).open()) {
             a.confirm(() -> {
@@ -84,6 +85,7 @@ final class OpenBytesTest {
     }
 
     @Test
+    @Tag("long")
     void closedShard_leavesTheHeap_whileBackgroundWorkRunsOnAnother() {
         try (KafkaObjects a = builder().openShards(2).open()) {
             a.counter(objects.get(0)).increment();
@@ -100,6 +102,7 @@ final class OpenBytesTest {
     }
 
     @Test
+    @Tag("long")
     void changesThatReplaceEachOther_closeNothing() {
         try (KafkaObjects a = builder().openBytes(70_000).open()) {
             fill(a);
@@ -113,6 +116,7 @@ final class OpenBytesTest {
     }
 
     @Test
+    @Tag("long")
     void shardsAboveTheLimit_areOpenedOneAtATime_byAnyNumberOfThreads() {
         try (KafkaObjects a = builder().open()) {
             fill(a);
@@ -192,6 +196,7 @@ final class OpenBytesTest {
     }
 
     @Test
+    @Tag("long")
     void shardThatIsBeingRead_reportsProgress() throws Exception {
         String first = objects.get(0);
         try (KafkaObjects a = builder().open()) {

@@ -110,6 +110,7 @@ final class PlaceholdersTest {
     }
 
     @Test
+    @Tag("long")
     void shards_resolveEachSettingOnce_howeverManyAreOpened() {
         Set<String> settings = provideAll();
         provide("compression.type", "gzip");
@@ -128,6 +129,7 @@ final class PlaceholdersTest {
     }
 
     @Test
+    @Tag("long")
     void reader_resolvesEachSettingOnce_andJoinsTheProvidedGroup() throws Exception {
         Set<String> settings = provideAll();
         provide("group.id", name);

@@ -142,7 +142,7 @@ final class ReaderShortageTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void kafkasOwnConsumer_isReplaced_afterAnErrorInItsPoll_andAfterTheEndOfItsHeartbeats() throws Exception {
         String name = SharedBroker.name() + "-sales";
         Properties kafka = Faults.propertiesOf(name);

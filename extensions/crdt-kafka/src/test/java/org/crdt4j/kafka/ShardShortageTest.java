@@ -167,6 +167,7 @@ final class ShardShortageTest {
     }
 
     @Test
+    @Tag("long")
     void adminClientWithoutItsThread_isReplaced() throws Exception {
         try (KafkaObjects shop = builder("shop").open()) {
             confirm(shop, () -> sell(shop));
@@ -180,6 +181,7 @@ final class ShardShortageTest {
     }
 
     @Test
+    @Tag("long")
     void stoppedShard_isOpenedAgain_althoughTheFirstAttemptLacksHeap() throws Exception {
         try (KafkaObjects shop = builder("shop").open();
                 KafkaObjects other = builder("other").open()) {
@@ -236,6 +238,7 @@ final class ShardShortageTest {
     }
 
     @Test
+    @Tag("long")
     void errorOfAnotherKind_isReportedOnce_andTheWorkGoesOn() throws Exception {
         try (Logged logged = new Logged("'" + name + "'");
                 KafkaObjects shop =
@@ -260,6 +263,7 @@ final class ShardShortageTest {
     }
 
     @Test
+    @Tag("long")
     void threadsThatCannotBeStarted_showInTheFigures_andAreStartedLater() throws Exception {
         ThreadStarts.Refusal refusal = ThreadStarts.refuse(thread -> thread.startsWith(name + "-"));
         try (KafkaObjects shop = builder("shop").open()) {

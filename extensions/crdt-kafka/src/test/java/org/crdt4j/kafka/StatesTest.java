@@ -292,6 +292,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("long")
     void producerOfStates_isKept_untilItIsFencedOrIdle() {
         try (KafkaObjects a = builder("a").open();
                 KafkaObjects b = builder("b").open()) {
@@ -311,6 +312,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("long")
     void changesInPacks_areCounted_byAnInstanceThatHasNotOpenedTheShard() {
         try (KafkaObjects a = builder("a").open()) {
             IntStream.range(0, 5_000).forEach(each -> a.counter("count").increment());
@@ -322,6 +324,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("long")
     void statesShrink_whenAQuietShardHasDroppedItsObjects_andASleeperLearnsOfTheDeletions() throws Exception {
         try (KafkaObjects sleeper = builder("sleeper").open()) {
             sleeper.confirm(() ->
@@ -360,6 +363,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("long")
     void statesThatStandStill_raiseAnAlarm() {
         try (KafkaObjects a = builder("a")
                 .keepChanges(Duration.ofMillis(20))
@@ -378,6 +382,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("long")
     void objectsThatAreEmptyForLong_leaveTheStates() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
         InstantSource clock = now::get;

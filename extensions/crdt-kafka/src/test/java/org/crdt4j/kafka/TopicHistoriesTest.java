@@ -37,12 +37,14 @@ final class TopicHistoriesTest {
     }
 
     @Test
+    @Tag("long")
     void spaces_countEachRecordOnce() {
         play(Scale.seeds(1, 20), true, Fault.NONE);
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("long")
     void plantedFault_givesWrongTotals(Fault fault) {
         AssertionError caught = assertThrows(
                 AssertionError.class, () -> play(LongStream.range(0, 30).toArray(), false, fault));

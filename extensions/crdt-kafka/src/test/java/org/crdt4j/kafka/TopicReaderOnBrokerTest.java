@@ -187,6 +187,7 @@ final class TopicReaderOnBrokerTest {
     }
 
     @Test
+    @Tag("long")
     void topicThatWasCreatedAgain_isRefusedWithItsId_andBothWaysOnWork() throws Exception {
         create("delete");
         sell(10);

@@ -69,6 +69,7 @@ final class WholeShardsTest {
     }
 
     @Test
+    @Tag("long")
     void nameWithTwoTypes_holdsUpNothing() throws Exception {
         try (KafkaObjects a = builder(name, "a", 1).open();
                 KafkaObjects b = builder(name, "b", 1).open()) {
@@ -104,6 +105,7 @@ final class WholeShardsTest {
     }
 
     @Test
+    @Tag("long")
     void tracesOfRemovals_goOnlyIfTheApplicationForgets() throws Exception {
         try (KafkaObjects a = builder(name, "a", 1).open()) {
             IntStream.range(0, 300)
@@ -159,6 +161,7 @@ final class WholeShardsTest {
     }
 
     @Test
+    @Tag("long")
     void copyToAMultiple_takesAllTypes() {
         String more = SharedBroker.name();
         Set<String> large = LargeSet.elements();

@@ -109,6 +109,7 @@ final class DirectMemoryTest {
     }
 
     @Test
+    @Tag("long")
     void manyClientsAtOnce_getTheirAnswers() throws Exception {
         List<CompletableFuture<Integer>> answers = new ArrayList<>();
         for (int client = 0; client < 400; client++) {

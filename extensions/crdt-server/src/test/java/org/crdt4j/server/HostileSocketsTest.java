@@ -94,6 +94,7 @@ final class HostileSocketsTest {
     }
 
     @Test
+    @Tag("long")
     void endlessAndOversizedInputOnManySocketsLeavesRoomForAnHonestClient() {
         byte[] large = Frames.encode(new Frame.Sync("own", null, false, NOTHING, new byte[15 << 20]));
         try (Spaces ann = client("ann")) {

@@ -119,6 +119,7 @@ final class YServerHooksTest {
     }
 
     @Test
+    @Tag("long")
     void change_isReportedAtOneServerAtATime_withItsAuthors_untilACallReturns() throws Exception {
         Set<String> running = ConcurrentHashMap.newKeySet();
         Map<String, YChangedDocument> last = new ConcurrentHashMap<>();

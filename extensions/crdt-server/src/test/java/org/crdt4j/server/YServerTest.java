@@ -185,6 +185,7 @@ final class YServerTest {
     }
 
     @Test
+    @Tag("long")
     void accessFunctionThatHangs_holdsUpNobodyWhoIsEditing() throws Exception {
         js.run("ann = hocuspocus(socket(url), 'notes', { token: 'of-ann' }), await ann.saved()");
         // Jetty has 200 threads.
@@ -217,6 +218,7 @@ final class YServerTest {
     }
 
     @Test
+    @Tag("long")
     void twoServersOnPostgres_shareEditsAndCursors() throws Exception {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         PGSimpleDataSource database = new PGSimpleDataSource();

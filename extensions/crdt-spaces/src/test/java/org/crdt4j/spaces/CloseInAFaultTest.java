@@ -140,6 +140,7 @@ final class CloseInAFaultTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void aDevice_doesNotWaitForTheDatabase_andItsNextStartSendsTheRest(Fault fault) {
         loseTheDatabase(fault);
         add(ann.space("list"), "rice");

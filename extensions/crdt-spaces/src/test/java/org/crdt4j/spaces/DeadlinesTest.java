@@ -289,6 +289,7 @@ final class DeadlinesTest extends DeadlineScenarios {
     }
 
     @Test
+    @Tag("long")
     void longUpdate_delaysNoOtherSpace() {
         List<String> all = names("user/", 9);
         abandonCarts(new Line(processes.store), this::withCarts, all);

@@ -165,6 +165,7 @@ final class LargeTransactionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void aServerWithTooLittleHeapRefusesItAtItsFirstSlice_andItWaitsWholeForALargerOne(boolean hasRule) {
         Server small = server(settings -> settings.largestUpload(1_000_000), hasRule);
         Device ann = offlineDevice(small);

@@ -112,6 +112,7 @@ final class ReopeningLawSpacesTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("long")
     void device(long seed) throws Exception {
         try (Devices devices = new Devices()) {
             Devices.Server server =

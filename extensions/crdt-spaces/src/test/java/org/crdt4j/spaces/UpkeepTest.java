@@ -66,6 +66,7 @@ final class UpkeepTest {
     }
 
     @Test
+    @Tag("long")
     void log_staysShort_evenIfEachProcessWritesOnce() {
         int starts = Scale.isFull() ? 200 : 110;
         for (int start = 0; start < starts; start++) {
@@ -179,6 +180,7 @@ final class UpkeepTest {
     }
 
     @Test
+    @Tag("long")
     void traces_leaveTheSnapshotAndTheLoadedSpace_ifTheApplicationForgets() {
         UnaryOperator<SpacesBuilder> settings = builder -> timed(builder).forgetAfter(Duration.ofDays(7));
         assertTrue(sizeAfterRemovals("early", settings, 5) > 3_000);

@@ -77,6 +77,7 @@ final class VersionsLawSpacesTest {
     }
 
     @Test
+    @Tag("long")
     void clients() throws Exception {
         try (Devices devices = new Devices()) {
             Devices.Server server =

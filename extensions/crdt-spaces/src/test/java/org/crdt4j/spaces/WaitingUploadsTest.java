@@ -94,6 +94,7 @@ final class WaitingUploadsTest {
     }
 
     @Test
+    @Tag("long")
     void largeUploads_areDecodedInTurn_whileSmallerOnesGoOn() {
         inRule = space -> done(space.equals("ann") ? released : CompletableFuture.completedFuture(null));
         CompletableFuture<Void> first = upload(devices.device("ann", server).space("ann"), 1, PHOTO_BYTES);
@@ -116,6 +117,7 @@ final class WaitingUploadsTest {
 
     @ParameterizedTest
     @MethodSource("trueFirst")
+    @Tag("long")
     void uploadThatCanNeverFit_isRefusedWhole_andStaysOnTheDevice(boolean hasRule) {
         server = start(hasRule);
         Device ann = devices.device("ann", server);
@@ -153,6 +155,7 @@ final class WaitingUploadsTest {
 
     @ParameterizedTest
     @MethodSource("falseFirst")
+    @Tag("long")
     void writesBeforeASignIn_goUpInParts_ifTheyDoNotFitTogether(boolean hasRule) {
         server = start(hasRule);
         Store file = new MemoryStore();
@@ -258,6 +261,7 @@ final class WaitingUploadsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, PHOTO_BYTES})
+    @Tag("long")
     void longUpdate_stopsNeitherOtherSpacesNorOtherLargeUploads(int bytes) {
         Device ann = devices.device("ann", server);
         Space space = ann.synced("stock");

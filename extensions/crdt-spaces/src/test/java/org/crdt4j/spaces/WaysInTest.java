@@ -110,6 +110,7 @@ final class WaysInTest {
 
     @ParameterizedTest
     @MethodSource("callsAtAReplica")
+    @Tag("long")
     void atAReplica(MutatorCall call) {
         forEachCase(call, each -> checkReplica(each, false));
     }

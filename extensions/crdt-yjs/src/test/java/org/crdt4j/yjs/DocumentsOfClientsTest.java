@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.function.Consumer;
 import org.crdt4j.faults.ClientStory;
 import org.crdt4j.spaces.Space;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A Yjs document in a space with offline clients. */
@@ -16,6 +17,7 @@ final class DocumentsOfClientsTest {
     }
 
     @Test
+    @Tag("long")
     void offlineEdits_mergeAndComeBackAfterARestore() {
         String text = new ClientStory(
                         builder -> builder.type(ReplicatedYDocument.type()),

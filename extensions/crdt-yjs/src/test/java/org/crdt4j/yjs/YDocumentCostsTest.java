@@ -22,6 +22,7 @@ class YDocumentCostsTest {
     }
 
     @Test
+    @Tag("long")
     void text() {
         growing((document, n) -> document.text("text").insert(n * LINE.length(), LINE))
                 .change("keystroke", edit((document, n) -> document.text("text").insert(n * LINE.length(), "x")))

@@ -70,6 +70,7 @@ final class LossAtShutdownTest {
     }
 
     @Test
+    @Tag("long")
     void changesThatNoPeerHas_areInTheLog(@TempDir Path directory) throws IOException, InterruptedException {
         Path output = directory.resolve("log");
         Process process = Jvm.of(Instances.class)

@@ -39,6 +39,7 @@ final class SslBundleTest {
     }
 
     @Test
+    @Tag("long")
     void renewedCertificate_isUsedWithoutARestart(@TempDir Path directory) throws Exception {
         KeyStore outdated = keys(directory.resolve("outdated"));
         KeyStore renewed = keys(directory.resolve("renewed"));

@@ -58,6 +58,7 @@ final class ClientFilesTest extends ServerWithClients {
     }
 
     @Test
+    @Tag("long")
     void fileThatWasUsedWithoutAServer_isUploadedAfterTheUpgrade() {
         Map<String, String> written;
         try (AnySpaces alone =

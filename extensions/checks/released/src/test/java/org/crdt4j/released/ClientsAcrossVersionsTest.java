@@ -93,6 +93,7 @@ final class ClientsAcrossVersionsTest extends ServerWithClients {
 
     /** What one server version has confirmed to a client, the other one accepts. A server goes back only to the last release. */
     @Test
+    @Tag("long")
     void offlineChangesOfBothVersions_mergeAfterTheServerHasChangedItsVersion() {
         try (AnySpaces ann = oldClient("ann", server.port());
                 AnySpaces bob = todaysClient("bob", server.port())) {
@@ -126,7 +127,6 @@ final class ClientsAcrossVersionsTest extends ServerWithClients {
     }
 
     @Test
-    @Tag("long")
     void unsentWorkOfAnOldApp_isTakenAfterTheUpgradeOfItsServer() {
         startServer(false);
         server.fill(LIST);

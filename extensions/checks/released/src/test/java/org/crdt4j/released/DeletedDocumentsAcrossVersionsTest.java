@@ -68,6 +68,7 @@ final class DeletedDocumentsAcrossVersionsTest {
     }
 
     @Test
+    @Tag("long")
     void deletionByTheOldServer_holdsAtToday_andKeepsTheEarlierRecord() {
         today.apply(first.encode());
         today.delete();

@@ -58,6 +58,7 @@ final class MixedServersTest extends DatabaseOfServers {
 
     @Test
     @SuppressWarnings("unchecked") // the program has these type arguments
+    @Tag("long")
     void cartsOfBothVersions_expireWithoutBeingOpened() {
         BiFunction<String, String, String> old = release.start(BiFunction.class, CartsProgram.class);
         assertEquals("[milk] {login=4711}", old.apply(database, "ann"));
@@ -77,6 +78,7 @@ final class MixedServersTest extends DatabaseOfServers {
     }
 
     @Test
+    @Tag("long")
     void editorsAtServersOfBothVersions_seeEachOther() {
         try (Editor ann = new Editor(1).open(processes.of(release).serve("old", database), NOTES);
                 Editor bob = new Editor(2).open(processes.ofToday().serve("today", database), NOTES)) {

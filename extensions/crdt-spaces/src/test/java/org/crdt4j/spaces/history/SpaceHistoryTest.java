@@ -130,7 +130,7 @@ final class SpaceHistoryTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void everyRevision_isListedAndCanBeRead_acrossSnapshotsChaptersAndStates() {
         int revisions = Scale.isFull() ? 300 : 60;
         write(space, revisions, 1_800_000 / revisions);
@@ -457,7 +457,7 @@ final class SpaceHistoryTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void severalProcesses_archiveNameAndThinAtOnce() {
         List<Space> writers =
                 List.of(space, processes.start(SpacesBuilder::keepHistory).space(NAME));

@@ -63,6 +63,7 @@ final class ClientsSimulationTest {
     }
 
     @Test
+    @Tag("long")
     void afterARestoreWithTheOldIdentities_allConverge() throws IOException {
         Seeds seeds = Seeds.orScaled(30);
         Map<String, Integer> counts = tell(storiesOf(seeds, 1, 3), true);

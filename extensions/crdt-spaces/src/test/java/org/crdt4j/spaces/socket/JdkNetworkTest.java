@@ -177,6 +177,7 @@ final class JdkNetworkTest implements SocketSession {
     }
 
     @Test
+    @Tag("long")
     void aLargeUploadOnASlowLink_arrivesWhole() throws IOException {
         byte[] upload = new byte[16 << 20];
         new SplittableRandom(1).nextBytes(upload);

@@ -131,6 +131,7 @@ final class BlockedCallbacksTest {
     }
 
     @Test
+    @Tag("long")
     void listenersOfAnExpiry_andLongUpdates() {
         AtomicLong now = new AtomicLong();
         Processes.Running busy = processes.start(
@@ -189,6 +190,7 @@ final class BlockedCallbacksTest {
     }
 
     @Test
+    @Tag("long")
     void codeThatFollowsAConfirmationOfTheServer() {
         ann.goOffline("list");
         forMany(name -> {
@@ -225,6 +227,7 @@ final class BlockedCallbacksTest {
     }
 
     @Test
+    @Tag("long")
     void tokenSuppliers() {
         Cable cable = new Cable(endpoint);
         Device carol = devices.device(

@@ -71,6 +71,7 @@ final class DeletionCostsTest {
     }
 
     @Test
+    @Tag("long")
     void deletedObjectsGoWhenTheyOutweighTheOthers() {
         Server server = server(builder -> builder);
         write(server, 0, 1_000);
@@ -93,6 +94,7 @@ final class DeletionCostsTest {
     }
 
     @Test
+    @Tag("long")
     void aDeviceForgetsWhatTheServerHasForgotten() {
         Server server = server(builder -> builder.forgetAfter(MONTH).replicas(replica -> replica.time(() -> now)));
         Space space = server.space(SPACE);

@@ -50,7 +50,7 @@ final class DownloadsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("slow")
+    @Tag("long")
     void aBrokenDownloadGoesOnAfterARestartAtAnotherServerAndAChange(boolean hasSmallObjects) {
         Server first = devices.server(database);
         Space space = first.space(SPACE);
@@ -134,7 +134,7 @@ final class DownloadsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aSlowDownloadHoldsUpOnlyLargeOnes_andOnlyForItsTurn() {
         Server server = devices.server(
                 database,

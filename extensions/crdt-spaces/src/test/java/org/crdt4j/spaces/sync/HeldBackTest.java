@@ -400,6 +400,7 @@ final class HeldBackTest {
     }
 
     @Test
+    @Tag("long")
     void piecesThatBuildOnEachOtherGoUpWhetherOrNotTheyNeedParts() {
         List<Object> photos = new ArrayList<>();
         for (int count : List.of(1, 1, 3, 1)) {
@@ -537,6 +538,7 @@ final class HeldBackTest {
     }
 
     @Test
+    @Tag("long")
     void aLargeValueThatIsRemovedWhileItIsHeldBackNeverReturns() {
         assertRemovalsLast(LARGE, Runnable::run);
     }
@@ -972,6 +974,7 @@ final class HeldBackTest {
     }
 
     @Test
+    @Tag("long")
     void randomChangesAllArriveOnceTheServerCanTakeThem() {
         long seed = 50;
         Random random = new Random(seed);

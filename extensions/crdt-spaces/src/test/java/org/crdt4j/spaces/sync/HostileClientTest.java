@@ -46,6 +46,7 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncReason.Kind;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client that sends what it likes to an endpoint in this process. After each test, an honest one still works. */
@@ -354,6 +355,7 @@ final class HostileClientTest {
     }
 
     @Test
+    @Tag("long")
     void aClientThatDoesNotReadGetsALimitedQueue() {
         SplittableRandom random = new SplittableRandom(1);
         stored(

@@ -136,6 +136,7 @@ final class JudgedWorkTest {
     }
 
     @Test
+    @Tag("long")
     void piecesAreInTheOrderOfTheirMakingAlsoBeyondTheRefusalsOfOlderReleases() {
         rule = (user, upload) ->
                 Verdict.refuse("not " + upload.names().iterator().next());
@@ -155,6 +156,7 @@ final class JudgedWorkTest {
     }
 
     @Test
+    @Tag("long")
     void typingThatFillsSeveralPartsIsOnePieceAfterTwoRefusals() {
         rule = (user, upload) -> refuseIf(upload.names().contains("letter"));
         Device ann = offlineDevice();

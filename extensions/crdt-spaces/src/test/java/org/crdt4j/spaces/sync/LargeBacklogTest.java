@@ -94,6 +94,7 @@ final class LargeBacklogTest {
     }
 
     @Test
+    @Tag("long")
     void overwrittenContentDoesNotFillTheDevice() {
         Space space = ann.synced("s");
         ann.goOffline("s");

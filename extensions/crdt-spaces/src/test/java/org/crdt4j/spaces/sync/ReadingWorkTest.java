@@ -254,7 +254,7 @@ final class ReadingWorkTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void workIsToldFromOtherContentAfterItHasGoneIntoSnapshots() {
         send(ann, job -> {
             count(job, 100);

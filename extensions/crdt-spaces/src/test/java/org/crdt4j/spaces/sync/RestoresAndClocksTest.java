@@ -350,7 +350,7 @@ final class RestoresAndClocksTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aClientComesBackAfterMonthsOfCompaction() {
         Space served = server.space("list");
         stored(served, () -> {

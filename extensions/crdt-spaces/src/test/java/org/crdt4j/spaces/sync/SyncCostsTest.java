@@ -68,6 +68,7 @@ final class SyncCostsTest {
     }
 
     @Test
+    @Tag("long")
     void reconnectingLoadsOnlyTheSpacesThatChanged() {
         Server first = devices.server(database);
         Device ann = devices.device("ann", first);
@@ -98,6 +99,7 @@ final class SyncCostsTest {
     }
 
     @Test
+    @Tag("long")
     void aLargeOfflineEditGoesUpInPartsAndGoesOnAfterABreak() {
         Server server = devices.server(
                 database,
@@ -139,6 +141,7 @@ final class SyncCostsTest {
     }
 
     @Test
+    @Tag("long")
     void aTransactionThatFitsIntoAMessageGoesUpWhole() {
         Server server = devices.server(database, builder -> builder, limits -> limits.maxMessageBytes(2 << 20));
         Cable cable = new Cable(server.endpoint());

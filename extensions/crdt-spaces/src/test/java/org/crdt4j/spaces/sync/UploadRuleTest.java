@@ -335,7 +335,7 @@ final class UploadRuleTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void anUploadInPartsLosesOnlyItsRefusedChange() {
         ann.goOffline("s");
         for (int index = 0; index < 8; index++) {

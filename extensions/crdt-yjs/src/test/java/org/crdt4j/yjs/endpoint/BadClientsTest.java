@@ -118,7 +118,7 @@ final class BadClientsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void updateThatTakesQuadraticTime_isRefused_evenIfItWaitsFirst() {
         YEndpoint<String> usual = new YEndpoint<>(replica, (document, user) -> YAccess.WRITE);
         Browser forger = Browser.open(usual, "other", "eve");

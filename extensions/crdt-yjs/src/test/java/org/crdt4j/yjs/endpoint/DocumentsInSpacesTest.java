@@ -136,7 +136,7 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void openDocuments_stopGrowingWellAboveTheBudget() {
         int budget = 1 << 20;
         Running small = processes.start(builder -> builder.memory(budget));
@@ -160,7 +160,7 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void editorsThatLackMemory_areToldSo_andAreAskedAgainWhenThereIsRoom() {
         Running small = processes.start(builder -> builder.memory(1 << 20).patience(Duration.ofMillis(100)));
         YEditors editors = editors(small);
@@ -547,7 +547,7 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void editorsWhoComeAndGoAtOnce_loseNothing_andLeaveNothingLoaded() {
         Running second = processes.start(SpacesBuilder::keepHistory);
         List<YEditors> servers = List.of(dublin, editors(second));
@@ -579,7 +579,7 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void offlineEditsOfAWholeDocument_arriveInOneMessage() {
         YDocument offline = new YDocument();
         int pictures = Scale.isFull() ? 15 : 2;

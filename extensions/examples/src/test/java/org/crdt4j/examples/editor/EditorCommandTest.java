@@ -21,6 +21,7 @@ class EditorCommandTest {
     }
 
     @Test
+    @Tag("long")
     void pages_areServedUntilTheInputEnds() {
         assertEquals(0, run("--port", "0"), err::toString);
         assertEquals(6, out.toString().split("http://127", -1).length - 1, out.toString());

@@ -72,6 +72,7 @@ final class OfflineCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aRefusedItem_isSetAside_andTheNextOneIsStored() throws Exception {
         try (Family family = new Family()) {
             family.switchNetwork("Ann", false);

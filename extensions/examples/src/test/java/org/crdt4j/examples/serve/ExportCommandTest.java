@@ -116,6 +116,7 @@ final class ExportCommandTest {
     }
 
     @Test
+    @Tag("long")
     void tableOfPostgres() {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         checkRoundTrip(PostgresCluster.shared().newSchema());

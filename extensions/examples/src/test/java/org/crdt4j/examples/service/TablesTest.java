@@ -119,6 +119,7 @@ final class TablesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"sqlite", "postgresql"})
+    @Tag("long")
     void aFailingLetter_holdsUpNoOther_andIsTriedAgainAfterAPause(String product) throws Exception {
         List<String> tried = new ArrayList<>();
         SqlOutbox.Mailer mailer = (shop, letter) -> {

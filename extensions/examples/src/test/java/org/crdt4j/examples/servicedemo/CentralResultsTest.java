@@ -59,6 +59,7 @@ final class CentralResultsTest {
     }
 
     @Test
+    @Tag("long")
     void resultsAreTheCentralOnes_acrossACutLinkAndRestarts() throws Exception {
         System.out.println("seed " + SEED);
         traffic = new Traffic(Fixtures.recordings(), SEED);

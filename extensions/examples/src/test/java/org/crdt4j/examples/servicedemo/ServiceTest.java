@@ -149,6 +149,7 @@ final class ServiceTest {
     }
 
     @Test
+    @Tag("long")
     void afterFiveHoursWithoutTheBroker_eachPaidOrderIsShipped() throws Exception {
         AtomicBoolean isDown = new AtomicBoolean();
         AtomicInteger failures = new AtomicInteger();

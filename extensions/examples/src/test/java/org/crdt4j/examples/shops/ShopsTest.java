@@ -103,6 +103,7 @@ final class ShopsTest {
     }
 
     @Test
+    @Tag("long")
     void round_loadsOnlyTheShopsThatAreDue() throws Exception {
         CentralBooks books = createWithASale("early");
         pass(ofMinutes(40));
@@ -213,6 +214,7 @@ final class ShopsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void lateOrderOfAnIdleShop_getsItsWholeTimeout(boolean inboxFails) throws Exception {
         Instant placed = now;
         shops.create("ann");

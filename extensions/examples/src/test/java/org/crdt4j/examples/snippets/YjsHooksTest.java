@@ -62,6 +62,7 @@ final class YjsHooksTest {
     }
 
     @Test
+    @Tag("long")
     void row_isWrittenOnlyAfterAnEdit_andSurvivesDeletions(@TempDir Path folder) throws Exception {
         Map<String, String> pages = new ConcurrentHashMap<>(Map.of("terms", page("Old"), "plans", page("Plans")));
         List<String> calls = new CopyOnWriteArrayList<>();

@@ -32,6 +32,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Talk;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.set.GrowOnlySet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an honest client sends gets through, whatever it still knows of its events. */
@@ -170,6 +171,7 @@ class UploadTest {
     }
 
     @Test
+    @Tag("long")
     void uploadsThatBreakOffAndReloads_loseNothing() {
         for (int seed = 0; seed < Scale.of(15); seed++) {
             Random random = new Random(seed);
