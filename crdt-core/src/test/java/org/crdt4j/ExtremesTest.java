@@ -114,6 +114,7 @@ class ExtremesTest {
     }
 
     @Test
+    @Tag("long")
     void setsOfMillions_join() {
         AddWinsSet<Integer> dublin = filled(1, 0, ELEMENTS);
         dublin.join(filled(2, ELEMENTS / 2, ELEMENTS + ELEMENTS / 2).state());

@@ -208,7 +208,7 @@ final class CompressionTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void bombs_areNotExpandedBeyondTheirClaim() {
         byte[] bomb = claiming(300, new byte[60 << 20]);
         assertTrue(bomb.length < 100_000);

@@ -58,6 +58,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import org.crdt4j.house.Scale;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.replica.Replica;
@@ -213,7 +214,7 @@ public final class DeclaredTypesTest {
                     return sample;
                 })
                 .list()
-                .ofSize(150);
+                .ofSize(Scale.isFull() ? 150 : 40);
     }
 
     @net.jqwik.api.Tag("slow")

@@ -16,6 +16,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OperationObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A state of every type can be divided into parts that fit into messages. The state is the join of the parts, even if they are lost,
  * repeated or reordered in transit.
  */
+@Tag("long")
 class DividedStatesTest {
 
     private static final int STEPS = 100;

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,6 +37,7 @@ final class OvertakingUpkeepsTest {
     }
 
     @Test
+    @Tag("long")
     void fiveReplicas_actOnce_andHaveTheRightStock() {
         runHistories(5);
     }

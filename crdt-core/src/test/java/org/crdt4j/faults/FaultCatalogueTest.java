@@ -33,8 +33,13 @@ class FaultCatalogueTest {
         return Arrays.stream(Fault.values()).filter(fault -> fault != Fault.NONE);
     }
 
+    /** The gate takes every sixth fault. */
+    static Stream<Fault> chosen() {
+        return faults().filter(fault -> Scale.isFull() || fault.ordinal() % 6 == 0);
+    }
+
     @ParameterizedTest
-    @MethodSource("faults")
+    @MethodSource("chosen")
     void withFault_aLawIsBroken(Fault fault) {
         Laws<?, ?, ?, ?> laws = laws(fault.family(), fault);
         for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {

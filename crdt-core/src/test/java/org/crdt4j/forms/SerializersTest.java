@@ -69,7 +69,7 @@ class SerializersTest {
                 .limit(Scale.isFull() ? 3 : 2);
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("classPaths")
     void everyType_reachesAnotherProcess(String leftOut, String seed, String hosts) throws Exception {

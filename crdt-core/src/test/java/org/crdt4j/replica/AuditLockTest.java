@@ -223,6 +223,7 @@ class AuditLockTest {
     /* Fingerprints follow the changes beyond 128 dots, and a range ends at 20,000 elements. */
     @ParameterizedTest
     @MethodSource("kinds")
+    @Tag("long")
     void objectOfAnyType_isReadWithoutTheLock(Kind<?, ?, ?> kind) {
         checkAtSizes(kind, Scale.isFull() ? new int[] {128, 129, 19_000, 21_000} : new int[] {128, 129, 21_000});
     }

@@ -39,11 +39,13 @@ final class ColdStartTest {
     }
 
     @Test
+    @Tag("long")
     void record_loadsOnlyTheKindsOfItsComponents() throws Exception {
         check("record", 1_100, "sequence.RichStore", "sketch.", "tree.", "op.OpText");
     }
 
     @Test
+    @Tag("long")
     void operationBasedCounter_loadsNoOtherType() throws Exception {
         check("operations", 800, "sequence.RichStore", "sketch.", "tree.", "op.OpText");
     }

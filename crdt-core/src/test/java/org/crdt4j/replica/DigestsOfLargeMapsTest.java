@@ -20,6 +20,7 @@ import org.crdt4j.house.Scale;
 import org.crdt4j.platform.ObjectSizes;
 import org.crdt4j.replica.inspect.HeapSize;
 import org.crdt4j.replica.message.Fingerprint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -103,6 +104,7 @@ final class DigestsOfLargeMapsTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
+    @Tag("long")
     void writesBetweenDigests_addNothingToTheHeap(Kind kind) {
         int keys = 3_000;
         try (Replica replica = open(1)) {

@@ -58,7 +58,7 @@ class EqualHashCodesTest {
 
     /* Each kind takes about half a million comparisons of keys, so only a full build tries all. */
     static Stream<Write> writes() {
-        Set<String> few = Set.of("set", "map", "counterMap", "nested", "document", "OpRemoveWinsSet");
+        Set<String> few = Set.of("set", "map", "document");
         return allWrites().filter(kind -> Scale.isFull() || few.contains(kind.name));
     }
 
@@ -189,6 +189,7 @@ class EqualHashCodesTest {
     }
 
     @Test
+    @Tag("long")
     void severalKeys_areRefusedTogether() {
         Replica replica = Replica.builder("grid").open();
         List<SetHandle<Object>> sets = List.of(

@@ -48,7 +48,7 @@ final class ExpiryLawTest {
 
     @ParameterizedTest
     @ValueSource(longs = {104, 546, 615, 739, 1_000_111, 1_000_162, 73_310_081, 73_310_153})
-    @Tag("slow")
+    @Tag("long")
     void historiesThatReachALimit_keepTheRestOfTheLaw(long seed) {
         play(seed);
     }

@@ -17,6 +17,7 @@ import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.store.ObjectContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -208,6 +209,7 @@ final class ExpiryOfReusedNamesTest {
     }
 
     @Test
+    @Tag("long")
     void cartsOfAShopWithRestarts_neitherComeBackNorGoEarly() {
         for (int seed = 0; seed < Scale.of(1, 6); seed++) {
             new ExpiryOfReusedNamesTest().runShop(seed);

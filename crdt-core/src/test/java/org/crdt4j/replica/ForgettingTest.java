@@ -93,7 +93,7 @@ final class ForgettingTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void objectsThatNeverRest_stayFlat_althoughTheirReplicaRestartsEveryDay() {
         InMemoryStorage disk = new InMemoryStorage();
         List<Long> sizes = new ArrayList<>();
@@ -386,6 +386,7 @@ final class ForgettingTest {
     }
 
     @Test
+    @Tag("long")
     void manyNotesOnExpiredObjects_areLoggedToo() {
         Replica plain = cluster.builder("plain")
                 .timeToLive("visit/", Duration.ofMinutes(1))

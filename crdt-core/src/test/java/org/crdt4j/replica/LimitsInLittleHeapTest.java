@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Input past each limit of data in the manual is refused with little allocation and processor time, in a JVM with 256 MB of heap. */
-@Tag("slow")
+@Tag("long")
 class LimitsInLittleHeapTest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -177,6 +177,7 @@ class ManyObjectsLockTest {
 
     @ParameterizedTest
     @CsvSource({"digest,1", "tick,1", "expire,4", "compact,1"})
+    @Tag("long")
     void massExpiry_flushesOnceForAThousandObjectsAtMost_andIsOnTheDiskAtTheEnd(String call, int most) {
         fill(0, 3_000);
         elapsed = Duration.ofDays(2);
@@ -195,6 +196,7 @@ class ManyObjectsLockTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"digest", "tick", "audit", "expire", "compact"})
+    @Tag("long")
     void call_endsBesideAWriterThatIsFasterThanItsSteps(String call) {
         fill(0, 600);
         elapsed = Duration.ofDays(2);

@@ -86,6 +86,7 @@ class ManyWritersTest {
 
     @ParameterizedTest
     @MethodSource("jobs")
+    @Tag("long")
     void tenTimesTheWriters_costAtMostTwiceAsMuchEach(Job job) {
         long few = bytesOfAPush(job, 800);
         long many = bytesOfAPush(job, 8_000);

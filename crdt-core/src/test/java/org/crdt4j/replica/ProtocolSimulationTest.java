@@ -99,7 +99,7 @@ class ProtocolSimulationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void objectsWithATimeToLive_convergeAndExpireOnTime_inAnySchedule() {
         long[] seeds = Scale.seeds(3, 25);
         int expired = 0;

@@ -152,6 +152,7 @@ final class ShortHoldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"add-wins-set", "grow-only-set"})
+    @Tag("long")
     void standardLimits(String type) {
         sweep(type, BOUND + 1_000);
         assertEquals(List.of(), tooLong);

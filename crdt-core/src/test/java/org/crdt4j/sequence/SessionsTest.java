@@ -90,7 +90,7 @@ class SessionsTest {
         "friendsforever, 100000", "clownschool, 100000", "sveltecomponent, 100000",
         "friendsforever, 64", "clownschool, 64", "sveltecomponent, 64"
     })
-    @Tag("slow")
+    @Tag("long")
     void deltasInAnyOrder_leadToTheSameText(String name, int together) throws IOException {
         Session session = Session.read(name);
         List<Causal<SequenceStore>> deltas = replay(session);

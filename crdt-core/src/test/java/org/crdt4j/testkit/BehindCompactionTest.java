@@ -70,6 +70,7 @@ class BehindCompactionTest {
 
     @ParameterizedTest
     @MethodSource("all")
+    @Tag("long")
     void replicasConverge_whenBothSidesHaveCompacted_andGoOnTyping(Edited subject) {
         check(subject, 3, seed -> {
             Cluster cluster = new Cluster(subject, seed, true);
@@ -97,6 +98,7 @@ class BehindCompactionTest {
 
     @ParameterizedTest
     @MethodSource("all")
+    @Tag("long")
     void compaction_changesNoOrder(Edited subject) {
         check(subject, 1, seed -> {
             Cluster compacting = new Cluster(subject, seed, true);

@@ -39,8 +39,10 @@ class BuiltinCostsTest {
         if (names != null) {
             return Stream.of(names.split(","));
         }
-        // A rich text alone takes a third of the time, and the gate has the plain text on which it is built.
-        return LAWS.keySet().stream().filter(name -> Scale.isFull() || !name.equals("rich-text"));
+        // The gate has one type for each way in which a replica holds objects.
+        return Scale.isFull()
+                ? LAWS.keySet().stream()
+                : Stream.of("add-wins-set", "pn-counter", "text", "op-add-wins-set");
     }
 
     @ParameterizedTest(name = "{0}")

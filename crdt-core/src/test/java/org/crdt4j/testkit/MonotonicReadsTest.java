@@ -28,7 +28,7 @@ class MonotonicReadsTest {
         return LAWS.keySet().stream();
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @MethodSource("types")
     void readsWithAToken_neverGoBack(String type) {

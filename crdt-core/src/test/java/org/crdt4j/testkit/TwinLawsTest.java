@@ -111,7 +111,7 @@ final class TwinLawsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void law_findsAValueThatForgettingHasChanged_ofWhichTheApplicationIsTold() {
         List<LateChange> told = new ArrayList<>();
         TwinLaws laws = of("maps").replicas(builder -> builder.forgetAfter(WEEK).onLateChange(told::add));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ten thousand nodes, and three replicas that move them without receiving each other's operations. */
-@Tag("slow")
+@Tag("long")
 final class LargeTreeTest {
 
     private static final int NODES = 10_000;

@@ -21,7 +21,7 @@ final class DeletedRecordsAcrossVersionsTest {
 
     @Test
     void allAgree_onlyADeletionHidesTheRecord_andEditsLeaveNoHalf() {
-        for (int seed = 0; seed < Scale.of(16, 300); seed++) {
+        for (int seed = 0; seed < Scale.of(8, 300); seed++) {
             int writers = 2 + seed % 2;
             boolean isDeleted = play(new SplittableRandom(seed), writers);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gossip nodes of the last release and of today share rides, payments, a feed and a stock. */
-@Tag("slow")
+@Tag("long")
 final class MixedEventNodesTest {
     private static final String TEA = "tea";
     private static final List<String> CALLS = List.of(

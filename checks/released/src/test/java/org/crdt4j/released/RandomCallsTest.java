@@ -45,7 +45,9 @@ final class RandomCallsTest {
 
     private static final int SEEDS = Integer.getInteger("calls.seeds", Scale.isFull() ? ALL_SEEDS : FEW_SEEDS);
 
-    /* The gate takes every fifth history of its seeds, in which not every listed case occurs. */
+    private static final int SAMPLE_STRIDE = 20;
+
+    /* The gate takes every twentieth history of its seeds, in which not every subject or listed case occurs. */
     private static final boolean IS_SAMPLE = !Scale.isFull() && Integer.getInteger("calls.seeds") == null;
 
     private static final String SUBJECTS = System.getProperty("calls.subjects", ".*");
@@ -102,7 +104,7 @@ final class RandomCallsTest {
                     Path.of("api", ReleasedVersion.last().toString(), "crdt-core.jar"),
                     SUBJECTS,
                     SEEDS,
-                    IS_SAMPLE ? FEW_SEEDS : 1);
+                    IS_SAMPLE ? SAMPLE_STRIDE : 1);
         } finally {
             log.setLevel(level);
         }

@@ -27,7 +27,7 @@ final class RecordHistoriesTest {
     /** The name of this program in {@code differences.txt}. */
     static final String PROGRAM = "histories of records";
 
-    private static final int HISTORIES = Scale.of(30, 600);
+    private static final int HISTORIES = Scale.of(12, 600);
 
     private static final List<String> MODELS = List.of("customer", "album", "receipt", "shop", "shop", "shop");
 

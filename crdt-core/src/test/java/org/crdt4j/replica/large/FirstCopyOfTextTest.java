@@ -43,6 +43,7 @@ final class FirstCopyOfTextTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2_000, 20_000})
+    @Tag("long")
     void firstCopy_allocatesAboutAsMuchAsSavingAndLoading(int phrases) {
         Text plain = new Text();
         type(phrases, plain::insert);

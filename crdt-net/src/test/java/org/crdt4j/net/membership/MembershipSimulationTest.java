@@ -36,7 +36,14 @@ final class MembershipSimulationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3,0,10", "8,0,10", "32,0,3", "64,0,3", "8,0.1,10", "32,0.1,3", "64,0.1,15"})
+    @CsvSource({"32,0,3", "64,0,3", "32,0.1,3", "64,0.1,15"})
+    @Tag("long")
+    void silentCrash_isFoundByAllInTime_inLargeClusters(int size, double loss, int seedsOfABuild) {
+        silentCrash_isFoundByAllInTime(size, loss, seedsOfABuild);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3,0,10", "8,0,10", "8,0.1,10"})
     @Tag("slow")
     void silentCrash_isFoundByAllInTime(int size, double loss, int seedsOfABuild) {
         long[] seeds = Scale.seeds(seedsOfABuild);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class ClusterSimulationTest {
 
-    private static final long[] SEEDS = Scale.seeds(8, 250);
+    private static final long[] SEEDS = Scale.seeds(4, 250);
     private static final long BROKEN_SCHEDULES = 600;
 
     @Test

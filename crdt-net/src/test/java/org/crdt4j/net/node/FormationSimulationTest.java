@@ -227,6 +227,7 @@ final class FormationSimulationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 36})
+    @Tag("long")
     void healthyCluster_warnsOfNothing_whileNodesJoinAreReplacedCrashAndLeave(int size) {
         for (long seed : Scale.seeds(3)) {
             begin(seed, Balancer.NONE);

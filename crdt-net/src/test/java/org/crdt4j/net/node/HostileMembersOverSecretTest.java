@@ -11,7 +11,7 @@ import org.crdt4j.net.transport.Transport;
 import org.junit.jupiter.api.Tag;
 
 /** The same attacks by a peer that knows the secret. */
-@Tag("slow")
+@Tag("long")
 final class HostileMembersOverSecretTest extends HostilePeerContract {
 
     @Override

@@ -8,7 +8,7 @@ import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("long")
 final class HostilePeersInMemoryTest extends HostilePeerContract {
 
     @Override

@@ -171,6 +171,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("long")
     void linkThatStandsStillInOneDirection_isReplacedOnce() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, SIZE);
@@ -234,6 +235,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("long")
     void sidesOfAPartition_meetAgain() {
         var cluster = settled(1, SIZE);
         cluster.nodes().subList(0, 20).forEach(node -> node.side = 1);
@@ -268,6 +270,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("long")
     void clusterThatShrinks_becomesAMeshAgain() {
         var cluster = settled(1, 36);
         assertTrue(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits of nodes in the manual hold in a JVM with 128 MB of heap, and reaching them takes little processor time. */
-@Tag("slow")
+@Tag("long")
 final class NodeLimitsInLittleHeapTest {
 
     private static final Duration PROCESSOR_TIME = Duration.ofSeconds(60);

@@ -70,6 +70,7 @@ class NodeRecorderTest {
     }
 
     @Test
+    @Tag("long")
     void nodeLoadsNoRecorder_andOneThatStartsLaterGetsItsFigures() throws Exception {
         Process process = Jvm.of(LateRecording.class)
                 .options("-Xlog:class+load::none")

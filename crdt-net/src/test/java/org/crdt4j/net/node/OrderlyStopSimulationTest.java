@@ -41,6 +41,7 @@ final class OrderlyStopSimulationTest {
 
     @ParameterizedTest
     @MethodSource("deploymentsWithAFault")
+    @Tag("long")
     void nodesThatOnlySendTheirQueues_breakTheLaw(Deployment deployment) {
         assertTrue(LongStream.range(0, 10)
                 .anyMatch(seed -> failureOf(seed, deployment, false).orElse("").contains("changes were lost")));

@@ -195,7 +195,7 @@ final class ReplicaGossipTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void lateJoiner_getsManyObjectsAndALargeOne() throws Exception {
         Replica a = replica(1, "a");
         for (int i = 0; i < 5000; i++) {

@@ -48,6 +48,7 @@ final class RestrictedLinksTest {
     }
 
     @Test
+    @Tag("long")
     void longFirstTransfer_isFetchedOnce() {
         for (long seed = 0; seed < Scale.of(3); seed++) {
             var cluster = withReplicas(seed);
@@ -99,6 +100,7 @@ final class RestrictedLinksTest {
     }
 
     @Test
+    @Tag("long")
     void nodesThatCanDialOnlyTheCentre_keepTheirLinks() {
         for (int together : Scale.isFull() ? new int[] {1, 4} : new int[] {4}) {
             var cluster = new SimulatedCluster<>(together, FakeReplica::new);

@@ -24,6 +24,7 @@ final class ShopClusterTest {
     private static final int IDENTITY_IN_RECEIPTS = 4 * 20;
 
     @Test
+    @Tag("long")
     void sixDays() throws Exception {
         run(3, 6);
     }

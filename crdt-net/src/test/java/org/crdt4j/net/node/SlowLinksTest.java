@@ -168,6 +168,7 @@ final class SlowLinksTest {
     }
 
     @Test
+    @Tag("long")
     void changes_areEverywhereSoonThoughLinksAreSlow() {
         List<Integer> measured = Pattern.compile("[:-]")
                 .splitAsStream(System.getProperty("crdt4j.links", "25:100-100"))

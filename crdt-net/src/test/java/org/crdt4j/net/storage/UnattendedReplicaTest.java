@@ -119,6 +119,7 @@ final class UnattendedReplicaTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 20})
+    @Tag("long")
     void forgetAfter_boundsTheTraces_ofAServiceAndOfABriefJob(int runs) throws IOException {
         long[] bytes = new long[20];
         int key = 0;

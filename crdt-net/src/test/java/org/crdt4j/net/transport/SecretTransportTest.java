@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SecretTransportTest extends TransportContract {
@@ -37,5 +38,13 @@ final class SecretTransportTest extends TransportContract {
         ring.remove(new byte[16]);
         ring.add(new byte[24]);
         assertEquals(8, ring.secrets().size());
+    }
+
+    /* The gate checks this on plain TCP. */
+    @Test
+    @Tag("long")
+    @Override
+    void writer_waitsForASlowReader() throws Exception {
+        super.writer_waitsForASlowReader();
     }
 }

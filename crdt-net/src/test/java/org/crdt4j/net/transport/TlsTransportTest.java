@@ -2,6 +2,8 @@
 package org.crdt4j.net.transport;
 
 import java.security.GeneralSecurityException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 final class TlsTransportTest extends TransportContract {
 
@@ -13,5 +15,13 @@ final class TlsTransportTest extends TransportContract {
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /* The gate checks this on plain TCP. */
+    @Test
+    @Tag("long")
+    @Override
+    void writer_waitsForASlowReader() throws Exception {
+        super.writer_waitsForASlowReader();
     }
 }

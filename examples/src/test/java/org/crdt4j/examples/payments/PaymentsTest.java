@@ -116,7 +116,7 @@ class PaymentsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void siteThatForgetsEvents_isFound() throws Exception {
         Path file = directory.resolve("in.csv");
         PaymentGenerator.write(file, 7, 30);

@@ -21,6 +21,7 @@ final class RateLimitHistoriesTest {
     private static final Duration CLOCK_ERROR = Duration.ofSeconds(30);
 
     @Test
+    @Tag("long")
     void withSteadyClocks_allAnswersAreThoseOfTheOldClass() {
         for (long seed : Scale.seeds(1, 10)) {
             assertEquals(

@@ -34,6 +34,7 @@ final class RecipesSimulationTest {
     Path directory;
 
     @Test
+    @Tag("long")
     void presence() {
         simulate(List.of(true), step -> new PresenceJob(step.multipliedBy(3), PresenceJob::recipe));
     }
@@ -53,6 +54,7 @@ final class RecipesSimulationTest {
     }
 
     @Test
+    @Tag("long")
     void rateLimit_besidePodsWithTheOldClass() {
         simulate(List.of(true), step -> new RateLimitJob(step.multipliedBy(4), true));
     }
@@ -63,6 +65,7 @@ final class RecipesSimulationTest {
     }
 
     @Test
+    @Tag("long")
     void denyList() {
         simulate(List.of(false, true), step -> new DenyListJob(step.multipliedBy(20)));
     }
@@ -105,6 +108,7 @@ final class RecipesSimulationTest {
     }
 
     @Test
+    @Tag("long")
     void leaderboard() {
         simulate(List.of(true), step -> new LeaderboardJob(step.multipliedBy(15)));
     }
@@ -129,6 +133,7 @@ final class RecipesSimulationTest {
     }
 
     @Test
+    @Tag("long")
     void sizeCheck_findsAJobThatLeavesTombstones() {
         AssertionError failure = assertThrows(
                 AssertionError.class,

@@ -99,7 +99,7 @@ class RideTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void someVehicles_equalTheTruthAtEveryCentre() throws Exception {
         int step = Scale.isFull() ? 4 : 16;
         positionsEqualTheTruth(vehicle -> vehicle.hashCode() % step == 0, Scale.isFull() ? 67 : 26);

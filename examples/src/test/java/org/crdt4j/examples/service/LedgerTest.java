@@ -72,10 +72,15 @@ final class LedgerTest {
         EVENTS.setFilter(null);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void moneyAndBooksAreRight(boolean shipsEarly) {
-        check(FIRST_SEED, Scale.isFull() ? 3 : 1, shipsEarly);
+    @Test
+    void moneyAndBooksAreRight() {
+        check(FIRST_SEED, Scale.isFull() ? 3 : 1, false);
+    }
+
+    @Tag("long")
+    @Test
+    void moneyAndBooksAreRight_ifTheShopShipsEarly() {
+        check(FIRST_SEED, Scale.isFull() ? 3 : 1, true);
     }
 
     @Tag("long")

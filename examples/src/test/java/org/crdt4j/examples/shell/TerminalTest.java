@@ -111,6 +111,7 @@ final class TerminalTest {
     }
 
     @Test
+    @Tag("long")
     void lineThatIsBeingTyped_isDrawnAgainBelowTheLog() throws Exception {
         type("get unfinished");
         expect("unfinished");

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class ShowcaseTest {
 
     @Test
+    @Tag("long")
     void oversoldArticlesThatBothSidesSellWhileCut_comeFirst() throws Exception {
         // Computed independently: of the 953 articles below zero at the end, those with the greatest smaller half.
         assertEquals(List.of("22417", "20726", "22344", "22345"), Showcase.pick(GroundTruth.WHOLE.movements(), 4));

@@ -125,6 +125,7 @@ class WarehouseJobTest {
     }
 
     @Test
+    @Tag("long")
     void fewMovementsOrNone_areEnough() throws Exception {
         for (int count : new int[] {0, 1, 2, 3}) {
             assertEquals(
@@ -138,6 +139,7 @@ class WarehouseJobTest {
     }
 
     @Test
+    @Tag("long")
     void regionThatWritesSomethingElse_failsTheRunAndLeavesNoResults() throws Exception {
         Files.writeString(directory.resolve("stock.csv"), "of an earlier run\n");
         SiteStarter starter = LocalSites.starter(WarehouseSite::new, (region, line) -> {

@@ -53,7 +53,7 @@ public final class Comparison {
      *
      * @param api the jar with the API of the older version
      * @param subjects a regular expression for the subjects to run
-     * @param stride 1 for all histories, or 5 for every fifth, of which the first depends on the subject
+     * @param stride 1 for all histories, or n for every nth, of which the first depends on the subject
      */
     public static List<Difference> between(
             AnyCalls older, AnyCalls newer, Path api, String subjects, int seeds, int stride) throws IOException {

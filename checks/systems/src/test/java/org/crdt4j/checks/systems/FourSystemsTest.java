@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Rides, payments, a feed and a stock as services on a {@link Cluster}, with kills, partitions, wrong clocks, outages of the consumers and repeated events.
  *
  * <p>The reads, listeners and actions of each node are compared with a ledger of the events that this node must have. The gate runs
- * ten days of each system, and the stage {@code benchmarks} a year of all four.
+ * ten days of the rides and of the stock, and the stage {@code benchmarks} ten days of each system and a year of all four.
  */
 final class FourSystemsTest {
 
@@ -36,13 +36,13 @@ final class FourSystemsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void payments_areShippedOrRefunded() throws InterruptedException {
         runBriefly(new Payments());
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void feed_showsEachPostOnceAndInOrder() throws InterruptedException {
         runBriefly(new Forum());
     }
