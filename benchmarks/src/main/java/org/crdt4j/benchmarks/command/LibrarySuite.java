@@ -73,9 +73,9 @@ public final class LibrarySuite {
                         .withEffort(cell -> Effort.warmingUp(cell.contender().equals(Cell.OURS) ? 6 : 12)
                                 .apply(cell))
                         .withPeers(PEKKO, HAZELCAST),
-                Part.of("records", 5, pages, "(Record|Table|Replica)Jobs.*|record-.*|cold-.*")
+                Part.of("records", 8, pages, "(Record|Table|Replica)Jobs.*|record-.*|cold-.*")
                         .withEffort(cell -> cell.contender().equals(Cell.OURS)
-                                ? new Effort(1, 8, 4, 500, 2_048)
+                                ? new Effort(1, 24, 4, 500, 2_048)
                                 : new Effort(1, 2, 3, 500, 2_048))
                         .withProbes(Probe.of(RecordsProbe.class), Probe.of(ColdProbe.class)),
                 Check.part());

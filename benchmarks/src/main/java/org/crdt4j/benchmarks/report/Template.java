@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  *   <li>{@code {{faster CELL, CELL}}} is the range of such ratios, and {@code {{slower CELL, CELL}}} that of their inverses.
  *   <li>{@code {{origin PART}}} names the versions and the machine of a part's figures.
  *   <li>{@code {{ways NAME}}} is a table of {@link WayTables}.
- *   <li>{@code {{if CELL}}...{{else}}...{{end}}} chooses a text by whether that cell is measured. Each of the three takes a whole line.
  * </ul>
  *
  * @param text the text with its places
@@ -35,9 +34,7 @@ import java.util.stream.Stream;
 public record Template(String text) {
 
     private static final Pattern PLACE = Pattern.compile("\\{\\{(?:([a-z]+)(?: |(?=})))?(.*?)}}");
-    private static final Pattern CHOICE =
-            Pattern.compile("(?s)\\{\\{if (.*?)}}\n(.*?)(?:\\{\\{else}}\n(.*?))?\\{\\{end}}\n");
-    private static final Set<String> WITHOUT_CELLS = Set.of("origin", "ways", "else", "end");
+    private static final Set<String> WITHOUT_CELLS = Set.of("origin", "ways");
 
     /** Reads a resource in the package of a class. */
     public static Template read(Class<?> owner, String name) throws IOException {
@@ -65,11 +62,7 @@ public record Template(String text) {
         JsonArray entries = new JsonArray();
         runs.values().forEach(run -> entries.addAll(run.results()));
         Results results = new Results(entries);
-        String chosen = CHOICE.matcher(text).replaceAll(choice -> {
-            boolean isMeasured = results.find(Cell.parse(choice.group(1))).isPresent();
-            return Matcher.quoteReplacement(Objects.requireNonNullElse(choice.group(isMeasured ? 2 : 3), ""));
-        });
-        return PLACE.matcher(chosen)
+        return PLACE.matcher(text)
                 .replaceAll(place -> Matcher.quoteReplacement(fill(kind(place), place.group(2), runs, results)));
     }
 

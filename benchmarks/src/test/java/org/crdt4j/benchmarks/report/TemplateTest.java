@@ -48,12 +48,6 @@ final class TemplateTest {
         assertEquals("Peer 1.7; JDK 25; 2 cores", render("{{origin sets}}"));
     }
 
-    @Test
-    void text_isChosenByWhatIsMeasured() {
-        assertEquals("yes\n", render("{{if set-bytes}}\nyes\n{{else}}\nno\n{{end}}\n"));
-        assertEquals("no\n", render("{{if map-bytes}}\n{{map-bytes}}\n{{else}}\nno\n{{end}}\n"));
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"{{map-bytes}}", "{{origin maps}}", "{{unknown set-bytes}}"})
     void placeWithoutAFigure_isRefused(String text) {
