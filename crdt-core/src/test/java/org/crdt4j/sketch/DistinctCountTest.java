@@ -71,7 +71,7 @@ class DistinctCountTest {
     @CsvSource({"8,300", "8,20000", "12,100", "12,3000", "12,5000", "12,200000", "14,50000"})
     @Tag("slow")
     void estimates_areAsGoodAsPromised(int precision, int elements) {
-        int sketches = Scale.of(10);
+        int sketches = Scale.of(10, 10); // the mean of fewer says too little
         double squares = 0;
         double promised = new DistinctCount(precision).standardError();
         for (int seed = 0; seed < sketches; seed++) {
