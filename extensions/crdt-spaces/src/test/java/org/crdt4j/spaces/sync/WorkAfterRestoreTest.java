@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.crdt4j.faults.Cable;
@@ -16,6 +17,7 @@ import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.faults.Line;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +61,15 @@ final class WorkAfterRestoreTest {
         return backup;
     }
 
+    /* A device that brought the entry back would also replace the lost notes, at a moment that the test cannot choose. */
+    private void copyLastEntry(Store backup) throws FencedException {
+        var entry = database.read("s", 0).entries().getLast();
+        Store.Lease lease = backup.lease(Duration.ofDays(1));
+        lease.append(
+                List.of(new Store.Append("s", 0, List.of(new Store.Change(entry.author(), entry.data())), Map.of())));
+        lease.release();
+    }
+
     private void revokeAndGrant(Device ann, Server restored) {
         devices.access.put("ann s", Access.NONE);
         ann.cable().leadTo(server.endpoint());
@@ -99,22 +110,14 @@ final class WorkAfterRestoreTest {
     }
 
     @Test
-    void aDiscardedValueStaysDiscardedWhenSuchWorkReturns() {
+    void aDiscardedValueStaysDiscardedWhenSuchWorkReturns() throws FencedException {
         Store backup = backupBeforeNotes();
         Device ann = devices.device("ann", server);
         Space space = ann.synced("s");
         space.register("photo").assign("x".repeat(70_000));
         done(space.sync().confirm(() -> space.set("tools").add("tape")));
         ann.goOffline("s");
-        ann.cable().leadTo(serverOf(backup).endpoint());
-        ann.goOnline();
-        done(space.sync().confirm(() -> space.set("tools").add("tape")));
-        ann.goOffline("s");
-        ann.cable().leadTo(server.endpoint()); // only a server that has the notes lets the device delete the space
-        int entries = database.read("s", 0).entries().size();
-        ann.goOnline();
-        Line.until(() -> database.read("s", 0).entries().size() > entries);
-        ann.goOffline("s");
+        copyLastEntry(backup); // the tape; Ann's work would wait for it
         space.sync().setAside().get(0).discard();
         stored(space, () -> space.set("tools").add("saw"));
         Server restored = devices.server(backup); // it would take the photo
