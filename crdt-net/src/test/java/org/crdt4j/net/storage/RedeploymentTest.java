@@ -29,6 +29,7 @@ final class RedeploymentTest {
 
     public static final class Application implements Consumer<Path> {
 
+        @MergeAs(Kind.DOCUMENT)
         record Price(long cents, Instant since) {}
 
         record Article(String name, @MergeAs(Kind.REGISTER) List<String> tags, Price price) {}
