@@ -41,8 +41,8 @@ public record HybridTimestamp(long packed) implements Comparable<HybridTimestamp
     }
 
     /**
-     * Returns the timestamp of a moment, for events that carry their own time. A last-writer-wins register, map or set that is not
-     * operation-based also uses the microseconds if you pass it the {@code Instant} itself.
+     * Returns the timestamp of a moment, for events that carry their own time. A last-writer-wins register, map or set also uses
+     * the microseconds if you pass it the {@code Instant} itself.
      *
      * @param time a time from 1970 on; fractions of a millisecond are dropped
      * @return the first timestamp of its millisecond

@@ -61,8 +61,9 @@ public final class EnumHistory {
      * Sets a substitute for constants that this version does not know because they were added later. This applies inside records, which
      * pass on the original constant; elsewhere an unknown constant is refused.
      *
-     * <p>In a document, a register with an unknown constant reads as the substitute, or as absent if there is none. A collection of a
-     * document leaves the constant out in both cases.
+     * <p>In a document, a register with an unknown constant reads as the substitute. Without one, the read throws if the register is
+     * a component of the outermost record and no {@code Optional}; any other register reads as absent. A collection of a document leaves the
+     * constant out in both cases.
      *
      * @param constant the constant shown instead
      * @return the extended history

@@ -2,7 +2,7 @@
 package org.crdt4j.replica;
 
 /**
- * Says that a change has arrived after the traces that it needed were {@linkplain ReplicaBuilder#forgetAfter forgotten}. The change is kept, and
+ * Says that a change has arrived after the tombstones that it needed were {@linkplain ReplicaBuilder#forgetAfter forgotten}. The change is kept, and
  * all replicas still agree. But a removed key, a reset count or a removed mark may have returned with it, or text may be at another place
  * than its author meant.
  *

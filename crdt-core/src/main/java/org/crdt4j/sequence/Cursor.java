@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * value: all replicas resolve it to the same position, and it can be sent and stored as a string.
  *
  * <p>A cursor is attached to one of its two neighbours. If that element is removed, the cursor stays where it was. That holds after
- * any time, unless the application has chosen to forget the traces of removed elements. Once the trace is gone, the other neighbour is used, and
- * after that the original index. {@code compact(versions)} keeps the traces of the last 128 deletions, and those of the last 256 cursors that
+ * any time, unless the application has chosen to forget the tombstones of removed elements. Once the tombstone is gone, the other neighbour is used, and
+ * after that the original index. {@code compact(versions)} keeps the tombstones of the last 128 deletions, and those of the last 256 cursors that
  * were used since the replica started.
  */
 public final class Cursor {

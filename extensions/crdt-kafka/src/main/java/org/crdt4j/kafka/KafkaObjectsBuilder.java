@@ -97,10 +97,10 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Drops the traces of removed data after some time, in every shard; see {@link ReplicaBuilder#forgetAfter}. By default they stay. To hear of
+     * Drops the tombstones of removed data after some time, in every shard; see {@link ReplicaBuilder#forgetAfter}. By default they stay. To hear of
      * changes that come later, call {@code replicas(replica -> replica.onLateChange(listener))}.
      *
-     * <p>A shard drops old traces and deleted objects when it is opened, while it is open, and before its snapshot is written.
+     * <p>A shard drops old tombstones and deleted objects when it is opened, while it is open, and before its snapshot is written.
      *
      * @param time longer than an instance can be cut off from the brokers; the same at all instances
      */

@@ -61,7 +61,7 @@ public fun Space.submit(onFailure: (Throwable) -> Unit, changes: Space.() -> Uni
 }
 
 /**
- * Like [edit], but returns when the server has stored the changes. It waits while the client is offline, and later edits do not
+ * Like [edit], but returns when the server has stored the changes. It waits while the space is offline, and later edits do not
  * wait for it.
  *
  * @throws org.crdt4j.spaces.sync.SyncException if the changes are refused, or if the space is denied, deleted, reset or closed first

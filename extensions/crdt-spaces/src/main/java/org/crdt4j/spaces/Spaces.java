@@ -181,8 +181,7 @@ public final class Spaces implements AutoCloseable {
      * listener or from {@code onLost}.
      *
      * <p>End your requests first. A change that begins during this call can be lost if the database fails over at the same time, and this
-     * method then throws. Listeners that are still running can change spaces, but they cannot {@linkplain Space#initialize initialize} a new
-     * object.
+     * method then throws. Listeners that are still running can use the spaces as before.
      *
      * @throws org.crdt4j.spaces.store.StoreException if the store does not confirm the changes within the {@linkplain SpacesBuilder#patience
      *     patience}; {@link SpacesBuilder#onLost} has then got them

@@ -218,6 +218,9 @@ public final class SpaceHistory {
      * Drops all revisions and named versions, and keeps only the present state. Afterwards, content that was removed is in no row of the store, with
      * the exceptions in extensions/docs/spaces/history.md. Backups and clients keep their own copies.
      *
+     * <p>It also drops the tombstones of maps and sets, so an older write that arrives afterwards brings its key back. Erase when all devices
+     * have synchronised.
+     *
      * <p>This also works without {@code keepHistory()}, since the log has recent changes in any case.
      */
     public void erase() {

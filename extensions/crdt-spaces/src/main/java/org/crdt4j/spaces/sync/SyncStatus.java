@@ -15,7 +15,10 @@ public record SyncStatus(State state, boolean hasUnsent, long doneBytes, long to
 
     /** What is going on with a space. */
     public enum State {
-        /** The server cannot be reached or cannot serve the space now, the user has to log in, or the device cannot store. The client keeps trying. */
+        /**
+         * The server cannot be reached or cannot serve the space now, the user has to log in, or the device cannot store. It is also the state of
+         * a denied space that the device keeps because the server may lack its content. The client keeps trying.
+         */
         OFFLINE,
 
         /** Changes are on their way to the server. */
