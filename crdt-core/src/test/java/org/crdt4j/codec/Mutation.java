@@ -35,44 +35,40 @@ final class Mutation {
     private static byte[] once(byte[] message, List<byte[]> messages, Random random) {
         int length = message.length;
         int at = length == 0 ? 0 : random.nextInt(length);
-        switch (random.nextInt(9)) {
+        return switch (random.nextInt(9)) {
             case 0, 1 -> {
                 if (length > 0) {
                     message[at] ^= (byte) (1 << random.nextInt(8));
                 }
-                return message;
+                yield message;
             }
             case 2 -> {
                 if (length > 0) {
                     message[at] = INTERESTING[random.nextInt(INTERESTING.length)];
                 }
-                return message;
+                yield message;
             }
-            case 3 -> {
-                return Arrays.copyOf(message, at);
-            }
+            case 3 -> Arrays.copyOf(message, at);
             case 4 -> {
                 byte[] noise = new byte[1 + random.nextInt(4)];
                 random.nextBytes(noise);
-                return replace(message, at, at, noise);
+                yield replace(message, at, at, noise);
             }
-            case 5 -> {
-                return replace(message, at, Math.min(length, at + 1 + random.nextInt(4)), new byte[0]);
-            }
+            case 5 -> replace(message, at, Math.min(length, at + 1 + random.nextInt(4)), new byte[0]);
             case 6 -> {
                 byte[] other = messages.get(random.nextInt(messages.size()));
                 int from = random.nextInt(other.length);
-                return replace(message, at, length, Arrays.copyOfRange(other, from, other.length));
+                yield replace(message, at, length, Arrays.copyOfRange(other, from, other.length));
             }
             case 7 -> {
                 int end = Math.min(length, at + random.nextInt(20));
-                return replace(message, end, end, Arrays.copyOfRange(message, at, end));
+                yield replace(message, end, end, Arrays.copyOfRange(message, at, end));
             }
             default -> {
                 byte[] bomb = BOMBS[random.nextInt(BOMBS.length)];
-                return replace(message, at, Math.min(length, at + random.nextInt(2)), bomb);
+                yield replace(message, at, Math.min(length, at + random.nextInt(2)), bomb);
             }
-        }
+        };
     }
 
     private static byte[] replace(byte[] message, int from, int to, byte[] part) {
