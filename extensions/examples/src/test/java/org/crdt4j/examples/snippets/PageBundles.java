@@ -20,7 +20,9 @@ public final class PageBundles {
 
     /** Returns a directory with the script as {@code bundle.js}. Skips the test without npm. */
     public static Path build(String script) throws IOException, InterruptedException {
-        Path built = Files.createDirectories(Path.of("target", "pages", script).toAbsolutePath());
+        // Tests in other processes may bundle the same script at the same time.
+        Path built = Files.createTempDirectory(
+                Files.createDirectories(Path.of("target", "pages").toAbsolutePath()), script);
         for (String file : List.of("package.json", "package-lock.json", script)) {
             Files.copy(SOURCES.resolve(file), built.resolve(file), StandardCopyOption.REPLACE_EXISTING);
         }
