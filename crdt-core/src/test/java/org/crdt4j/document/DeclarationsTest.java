@@ -160,6 +160,7 @@ final class DeclarationsTest extends TwoWriters {
     }
 
     @Test
+    @SuppressWarnings("UnusedMethod") // the library calls the constructor
     void refusalOfAConstructor_namesTheDocumentAndTheRepair() {
         record Stock(@MergeAs(Kind.COUNTER) int left) {
             Stock {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** A class is refused where it would show null or a default in the place of what another version has stored. */
+@SuppressWarnings("SameNameButDifferent") // the two versions of a class have the same name
 final class OtherVersionsTest extends TwoWriters {
 
     interface First {

@@ -150,6 +150,7 @@ final class ReadsAfterChangesTest {
         }
     }
 
+    @SuppressWarnings("JdkObsolete") // an application may pass a list without random access
     private static Plan changed(Plan plan, Random random) {
         List<Task> tasks = new ArrayList<>(plan.tasks());
         Map<String, Task> byOwner = new HashMap<>(plan.byOwner());

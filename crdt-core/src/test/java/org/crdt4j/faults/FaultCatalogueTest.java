@@ -34,6 +34,7 @@ class FaultCatalogueTest {
     }
 
     /** The gate takes every sixth fault. */
+    @SuppressWarnings("EnumOrdinal") // any sample will do
     static Stream<Fault> chosen() {
         return faults().filter(fault -> Scale.isFull() || fault.ordinal() % 6 == 0);
     }

@@ -58,7 +58,7 @@ final class WaitForFirstDataTest {
                 () -> replica.document("document").toMap(),
                 () -> replica.document("document").update(it -> it.at("limit").assign(1)),
                 () -> replica.names(),
-                () -> replica.names("m").count(),
+                () -> assertEquals(1, replica.names("m").count()),
                 () -> replica.plainValue("map"),
                 () -> replica.exportTo(folder.resolve("backup")),
                 () -> replica.update(tx -> tx.map("map").get("key")),

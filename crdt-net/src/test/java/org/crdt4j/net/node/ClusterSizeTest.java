@@ -163,12 +163,10 @@ final class ClusterSizeTest {
                         + " | over how many links | idle, bytes a node and second | with " + LOAD_PER_SECOND
                         + " changes a second | bytes a receiver and change |",
                 "|--:|--:|--:|--:|--:|--:|--:|--:|"));
-        List<Row> rows = new ArrayList<>();
         for (int count : SIZES) {
             SimulatedCluster<Counting> cluster = cluster(count);
             for (double loss : LOSSES) {
                 Row row = measure(cluster, loss);
-                rows.add(row);
                 table.add(row.toString());
                 System.out.println(row);
                 if (loss == 0) {

@@ -29,7 +29,7 @@ final class FirstReadsTest {
     private final List<Replica> replicas = new ArrayList<>();
 
     /* It accepts connections and never answers. */
-    private final ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+    private final ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
 
     FirstReadsTest() throws IOException {}
 

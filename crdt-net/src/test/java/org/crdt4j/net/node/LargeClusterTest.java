@@ -86,8 +86,9 @@ final class LargeClusterTest {
             long dials = cluster.dials;
             long frames = cluster.frames;
             cluster.run(Duration.ofSeconds(60));
-            assertTrue(cluster.dials - dials < SIZE * 4, () -> story + ": dials, " + (cluster.dials - dials));
-            assertTrue(cluster.frames - frames < SIZE * 60 * 7, () -> story + ": frames, " + (cluster.frames - frames));
+            assertTrue(cluster.dials - dials < SIZE * 4L, () -> story + ": dials, " + (cluster.dials - dials));
+            assertTrue(
+                    cluster.frames - frames < SIZE * 60L * 7, () -> story + ": frames, " + (cluster.frames - frames));
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -262,7 +263,7 @@ class MovementFileTest {
         String file = "sku,region,stock_delta,ts\nS,EIRE,1,2011-01-10\nS,Österreich,1,2011-01-10\n";
         assertEquals(
                 ", line 3: is not UTF-8 text; save the file as \"CSV UTF-8\"",
-                complaint(file.getBytes("windows-1252")));
+                complaint(file.getBytes(Charset.forName("windows-1252"))));
     }
 
     @Test

@@ -47,10 +47,10 @@ public final class SteppedClose {
     }
 
     private Wait step() {
-        switch (wait) {
+        return switch (wait) {
             case DISCONNECTION -> {
                 awaited = commits.confirmation();
-                return Wait.CHANGES;
+                yield Wait.CHANGES;
             }
             case CHANGES -> {
                 if (engine.client == null) {
@@ -58,22 +58,22 @@ public final class SteppedClose {
                     engine.spaces.writer.step(); // the last renewal
                     hasFoundNoStore = engine.spaces.stats().failures() > failures;
                 }
-                return Wait.RECOVERY;
+                yield Wait.RECOVERY;
             }
             case RECOVERY -> {
                 if (commits.requestRecovery()) {
-                    return Wait.RECOVERY;
+                    yield Wait.RECOVERY;
                 }
                 commits.refuseUses();
                 awaited = commits.confirmation();
-                return Wait.LAST_CHANGES;
+                yield Wait.LAST_CHANGES;
             }
             default -> {
                 commits.giveUpRecovery();
                 engine.stop(true);
-                return Wait.NOTHING;
+                yield Wait.NOTHING;
             }
-        }
+        };
     }
 
     @Override

@@ -71,6 +71,7 @@ class PuttingBackTest {
     }
 
     /* Short of a full build, each sequence takes one way, and each type and each placement meets all three. */
+    @SuppressWarnings("EnumOrdinal") // any order of the ways will do
     static Stream<Arguments> ways() {
         List<Edited> subjects = sequences().toList();
         return IntStream.range(0, subjects.size())

@@ -38,7 +38,7 @@ final class Caller {
     private final List<Object> kept = new ArrayList<>();
 
     /* On the last release, withRefunds and withShipments return another object. The application goes on with that one. */
-    private final Map<Object, Object> configured = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> configured = new IdentityHashMap<>();
 
     Caller(int side, Dice dice, Methods methods, List<String> calls, List<String> callbacks) {
         this.dice = dice;

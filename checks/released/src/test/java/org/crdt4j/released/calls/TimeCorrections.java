@@ -2,6 +2,7 @@
 package org.crdt4j.released.calls;
 
 import java.time.Instant;
+import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -95,7 +96,7 @@ final class TimeCorrections {
             return Long.parseLong(time.replaceAll("\\D", ""));
         }
         Instant instant = Instant.parse(time);
-        long microseconds = instant.getNano() / 1_000 % 1_000;
+        long microseconds = instant.get(ChronoField.MICRO_OF_SECOND) % 1_000;
         return (instant.toEpochMilli() << COUNTER_BITS) + microseconds * COUNTS_PER_MICROSECOND;
     }
 }

@@ -99,7 +99,7 @@ final class ReusedNameInAReplicaTest extends ReusedNameCases {
         Consumer<ReplicaObjects> erasing = objects ->
                 objects.object("doc/" + NAME, ReplicatedYDocument.type()).delete();
         if (isInATransaction) {
-            replicas.get(0).update(erasing::accept);
+            replicas.get(0).update(erasing);
         } else {
             erasing.accept(replicas.get(0));
         }

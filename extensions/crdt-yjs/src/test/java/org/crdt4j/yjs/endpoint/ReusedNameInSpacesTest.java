@@ -202,7 +202,7 @@ class ReusedNameInSpacesTest extends ReusedNameCases {
         Consumer<ReplicaObjects> erasing = objects ->
                 objects.object("document", ReplicatedYDocument.type()).delete();
         if (isInATransaction) {
-            first().space(SPACE).update(erasing::accept);
+            first().space(SPACE).update(erasing);
         } else {
             erasing.accept(first().space(SPACE));
         }
