@@ -427,13 +427,14 @@ async function prepare() {
     option.value = type.id;
     return option;
   }));
-  addEventListener("hashchange", follow);
-  await follow();
+  // A late answer may have rewritten the address before the event arrives, so the link is taken from the event.
+  addEventListener("hashchange", (event) => follow(new URL(event.newURL)));
+  await follow(location);
 }
 
-/** Shows the tab and the script that the address names. */
-async function follow() {
-  const script = new URLSearchParams(location.hash.slice(1));
+/** Shows the tab and the script that an address names. */
+async function follow(address) {
+  const script = new URLSearchParams(address.hash.slice(1));
   const played = types.some((type) => type.id === script.get("play"));
   if (played) byId("type").value = script.get("play");
   const tab = byId("tab-" + (script.get("tab") || (played ? "playground" : "cluster")));
