@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.crdt4j.testing.Repository;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.yaml.snakeyaml.Yaml;
@@ -26,7 +26,7 @@ final class PagesTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(crdt4j\\.[\\w.-]+)` \\| (?:`([^`]*)`)?");
 
     private static String page(String name) throws IOException {
-        return Files.readString(Path.of("../..", name));
+        return Files.readString(Repository.ROOT.resolve(name));
     }
 
     /* by name, with the default or an empty text */

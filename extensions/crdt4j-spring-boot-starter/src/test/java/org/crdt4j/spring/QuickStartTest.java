@@ -20,6 +20,7 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spring.snippets.Order;
 import org.crdt4j.spring.snippets.OrderApplication;
 import org.crdt4j.spring.snippets.SecondRelease;
+import org.crdt4j.testing.Repository;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
@@ -101,7 +102,7 @@ final class QuickStartTest {
 
     @Test
     void settingsForTests_keepContextsApartFromEachOtherAndFromARunningInstance() throws IOException {
-        String page = Files.readString(Path.of("../docs/spring-boot.md"));
+        String page = Files.readString(Repository.ROOT.resolve("extensions/docs/spring-boot.md"));
         Matcher block = Pattern.compile("(?s)## Tests.*?```yaml(.*?)```").matcher(page);
         assertTrue(block.find());
         Path ofTests = Files.writeString(directory.resolve("test.yaml"), block.group(1));
