@@ -30,12 +30,27 @@ public final class Page implements AutoCloseable {
     private final WebSocket socket;
 
     public Page(int port, String target) throws InterruptedException {
+        this(addressOf(port, target));
+        document.apply(awaitSync(ANSWER));
+    }
+
+    private Page(URI address) {
         socket = HttpClient.newHttpClient()
                 .newWebSocketBuilder()
-                .buildAsync(URI.create("ws://127.0.0.1:" + port + target), new Listener())
+                .buildAsync(address, new Listener())
                 .join();
         send(0, document.stateVector());
-        document.apply(awaitSync(ANSWER));
+    }
+
+    private static URI addressOf(int port, String target) {
+        return URI.create("ws://127.0.0.1:" + port + target);
+    }
+
+    /** Connects, and returns the code with which the server closes the socket. */
+    static int refusalAt(int port, String target) {
+        try (Page refused = new Page(addressOf(port, target))) {
+            return refused.closeCode.join();
+        }
     }
 
     /** Makes an edit, and sends it. */

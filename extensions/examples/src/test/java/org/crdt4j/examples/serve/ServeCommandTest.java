@@ -198,7 +198,8 @@ final class ServeCommandTest {
 
             revoked.add("bob");
             assertEquals(204, status("POST", NOTES.replace("document", "access-changed")));
-            assertEquals(4403, bob.closeCode.get());
+            assertEquals(1012, bob.closeCode.get());
+            assertEquals(4403, Page.refusalAt(port, "/team/n%C3%B6tes?token=bob"));
             assertEquals(204, status("DELETE", NOTES));
             assertEquals(4410, ann.closeCode.get());
         }
