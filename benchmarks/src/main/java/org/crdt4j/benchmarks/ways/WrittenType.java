@@ -121,14 +121,14 @@ record WrittenType(String name, boolean isCollection, Plain floor, Plain plain, 
                     if (input.isFilling()) {
                         document.write(Article.FIRST);
                     } else {
-                        document.updateOrCreate(Article.class, Article::dearer);
+                        document.updateIfPresent(Article.class, Article::dearer);
                     }
                 }),
                 at(objects -> objects.document(OBJECT), (document, input) -> {
                     if (input.isFilling()) {
                         document.write(Article.FIRST);
                     } else {
-                        document.updateOrCreate(Article.class, Article::dearer);
+                        document.updateIfPresent(Article.class, Article::dearer);
                     }
                 }));
     }
