@@ -45,7 +45,7 @@ final class UnpromisedOrders {
                 .flatMap(step -> gettersIn(step.get(AnyCalls.GETTERS)))
                 .collect(Collectors.toSet());
         return it.aspect().equals(AnyCalls.GETTERS)
-                && it.subject().endsWith(" record")
+                && it.subject().matches(".* (record|[dD]ocument)")
                 && it.of(AnyCalls.CALL).contains("Job[")
                 && COUNTS.matcher(it.is()).matches()
                 && gettersIn(it.is()).allMatch(known::contains);
