@@ -47,7 +47,9 @@ final class Kinds {
             int version,
             @MergeAs(org.crdt4j.document.Kind.LIST) List<String> notes,
             Set<String> tags,
-            @MergeByKey Map<String, Line> lines) {}
+
+            @MergeByKey(valuesAs = org.crdt4j.document.Kind.DOCUMENT)
+            Map<String, Line> lines) {}
 
     private Kinds() {}
 

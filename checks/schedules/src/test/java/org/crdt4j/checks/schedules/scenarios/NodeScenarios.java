@@ -79,7 +79,7 @@ final class NodeScenarios {
         });
     }
 
-    /** A node stops while both replicas are changed. Its peer then has what was written before, and no future is left open. */
+    /** A node stops while both replicas are changed. Its peer then has each write that has returned, and no future is left open. */
     static Plan stops(Random random) {
         boolean leaves = random.nextBoolean();
         return new Plan("leaves=" + leaves, threads -> {
@@ -102,7 +102,10 @@ final class NodeScenarios {
                             try {
                                 b.set("s").add("beside");
                             } catch (IllegalStateException refusal) {
-                                assertTrue(leaves && stopping.isClosed(), refusal.toString());
+                                assertTrue(
+                                        stopping.isClosed()
+                                                && refusal.getMessage().contains("is stopping"),
+                                        refusal.toString());
                                 return;
                             }
                             boolean isConfirmed = stopping.confirm(1, Replicas.LIMIT.multipliedBy(10))
@@ -117,6 +120,7 @@ final class NodeScenarios {
                             staying.stats();
                             staying.members();
                         });
+                assertEquals(b.set("s").contains("beside"), a.set("s").contains("beside"), "at the peer");
             }
         });
     }
@@ -143,7 +147,7 @@ final class NodeScenarios {
                         b.update(tx -> tx.set("s").add(2));
                         returned.add(2);
                     } catch (IllegalStateException refusal) {
-                        assertTrue(refusal.getMessage().matches(".*(is closed|is leaving).*"), refusal.toString());
+                        assertTrue(refusal.getMessage().matches(".*(is closed|is stopping).*"), refusal.toString());
                     }
                 });
                 assertTrue(stopping.isClosed(), "the node still runs");
