@@ -2,6 +2,7 @@
 package org.crdt4j.net.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.failures.ReopeningLaw;
 import org.crdt4j.failures.StoredReplica;
 import org.crdt4j.net.node.GossipNode;
@@ -87,7 +89,7 @@ final class RealSizesTest {
                 service.reopen();
                 ReopeningLaw.check(service, Long.parseLong(arguments[3]), 2, service.load == Load.FAILURES ? 200 : 60);
                 if (service.load == Load.FAILURES) {
-                    service.exhaustTheHeap();
+                    service.writeMoreThanTheHeapAllows();
                 }
                 service.assertLoadAt(service.peer());
             } catch (Throwable failure) {
@@ -135,14 +137,16 @@ final class RealSizesTest {
         }
 
         /* The values are one string in the heap, but not in a message. */
-        private void exhaustTheHeap() {
+        private void writeMoreThanTheHeapAllows() {
             Map<Integer, String> upload = new HashMap<>();
             String page = "x".repeat(500_000);
             IntStream.range(0, 120).forEach(key -> upload.put(key, page));
-            assertThrows(OutOfMemoryError.class, () -> replica.map("upload").putAll(upload));
-            assertTrue(recover());
+            assertThrows(
+                    LimitExceededException.class, () -> replica.map("upload").putAll(upload));
+            assertFalse(recover(), "the replica has stopped");
             afterCall();
             reopen();
+            assertEquals(0, replica.map("upload").size());
         }
 
         private void assertLoadAt(Replica holder) {
