@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,6 +125,50 @@ final class RestoresAndClocksTest {
         move(bob, restored);
         bob.synced("list");
         assertEquals(List.of(Set.of("a", "s", "b"), 3L, "asb"), content(restored.space("list")));
+    }
+
+    private Server serverWithAClockBehind(Store store, Duration behind) {
+        InstantSource clock = InstantSource.offset(InstantSource.system(), behind.negated());
+        return devices.server(
+                store, spaces -> spaces.replicas(replica -> replica.time(clock)), endpoint -> endpoint.clock(clock));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ann", "bob"})
+    void aLostWriteThatComesBackToAServerWhoseClockIsBehindUndoesNoRemoval(String user) {
+        Device remover = user.equals("ann") ? ann : bob;
+        edit(ann.space("list"), "a");
+        ann.synced("list");
+        Store copy = Devices.backup(database);
+        ann.space("list").map("prices").putAll(Map.of("tea", 2, "milk", 1));
+        ann.synced("list");
+        remover.synced("list");
+        remover.goOffline("list");
+        remover.space("list").map("prices").delete();
+
+        Server restored = serverWithAClockBehind(copy, Duration.ofDays(1));
+        move(ann, restored);
+        ann.synced("list");
+        move(bob, restored);
+        bob.synced("list");
+
+        assertEquals(Map.of(), restored.space("list").map("prices").snapshot());
+        assertEquals(Map.of(), ann.synced("list").map("prices").snapshot());
+    }
+
+    @Test
+    void aLostWriteComesBackAlsoToAServerWhoseClockWasNeverSet() {
+        edit(ann.space("list"), "a");
+        ann.synced("list");
+        Store copy = Devices.backup(database);
+        ann.space("list").map("prices").put("tea", 2);
+        ann.synced("list");
+
+        Server restored = serverWithAClockBehind(copy, Duration.ofDays(50 * 365));
+        move(ann, restored);
+        ann.synced("list");
+
+        assertEquals(Map.of("tea", 2), restored.space("list").map("prices").snapshot());
     }
 
     @Test

@@ -57,13 +57,17 @@ public final class CheckedUpload {
     }
 
     static CheckedUpload of(
-            ReplicaHost host, List<byte[]> messages, Predicate<ReplicaId> mayWrite, @Nullable LongConsumer meter) {
+            ReplicaHost host,
+            List<byte[]> messages,
+            Predicate<ReplicaId> mayWrite,
+            VersionVector signed,
+            @Nullable LongConsumer meter) {
         ReplicaState state = host.parts.state();
         return new CheckedUpload(
                 host,
                 () -> UploadCheck.pushesIn(messages, state.codec()),
                 mayWrite,
-                new UploadDeltas(state.settings(), meter));
+                new UploadDeltas(state.settings(), signed, meter));
     }
 
     private List<Message.AnyPush> check(Supplier<List<Message.AnyPush>> upload) {

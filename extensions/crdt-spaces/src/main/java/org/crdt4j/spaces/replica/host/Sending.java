@@ -51,10 +51,15 @@ public final class Sending {
         return upload(seen, maxBytes, maxBytes, List::of);
     }
 
-    /** Like {@link #upload}, but always made of the present state, so that values which were removed or overwritten are not sent. */
-    public List<byte[]> uploadOfState(VersionVector seen, int maxBytes, int wholeBytes) {
+    /**
+     * Like {@link #upload}, but always made of the present state, so that values which were removed or overwritten are not sent.
+     *
+     * @param keepTimes the writes that stay as they are, even if they are dated in the future
+     */
+    public List<byte[]> uploadOfState(VersionVector seen, VersionVector keepTimes, int maxBytes, int wholeBytes) {
         int most = largestPart(maxBytes, wholeBytes);
-        return host.atomically(() -> new Uploads(parts).ofState(state.received().complete(seen), maxBytes, most));
+        return host.atomically(
+                () -> new Uploads(parts).ofState(state.received().complete(seen), keepTimes, maxBytes, most));
     }
 
     /** Like {@link #upload}, but empty if the changes can be sent only as a state. */

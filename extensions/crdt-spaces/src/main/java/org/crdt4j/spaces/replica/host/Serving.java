@@ -43,12 +43,17 @@ public final class Serving {
 
     /** Decodes and checks an upload. It throws like {@link #receiveWhole}, but changes nothing. */
     public CheckedUpload check(byte[] upload, Predicate<ReplicaId> mayWrite) {
-        return check(upload, mayWrite, null);
+        return check(upload, mayWrite, VersionVector.empty(), null);
     }
 
-    /** Like the other form. The meter gets about the heap of each piece as it is decoded, under the lock, and may refuse the upload. */
-    public CheckedUpload check(byte[] upload, Predicate<ReplicaId> mayWrite, @Nullable LongConsumer meter) {
-        return CheckedUpload.of(host, List.of(upload), mayWrite, meter);
+    /**
+     * Like the other form. The meter gets about the heap of each piece as it is decoded, under the lock, and may refuse the upload.
+     *
+     * @param signed the events that a server has accepted before, which may therefore be dated in the future
+     */
+    public CheckedUpload check(
+            byte[] upload, Predicate<ReplicaId> mayWrite, VersionVector signed, @Nullable LongConsumer meter) {
+        return CheckedUpload.of(host, List.of(upload), mayWrite, signed, meter);
     }
 
     /**
@@ -75,8 +80,8 @@ public final class Serving {
     public List<byte[]> receiveWhole(List<byte[]> messages, Predicate<ReplicaId> mayWrite, Consumer<List<byte[]>> log) {
         Objects.requireNonNull(mayWrite, "mayWrite");
         return lock.receiving(() -> {
-            List<byte[]> accepted =
-                    CheckedUpload.of(host, messages, mayWrite, null).apply();
+            List<byte[]> accepted = CheckedUpload.of(host, messages, mayWrite, VersionVector.empty(), null)
+                    .apply();
             if (!accepted.isEmpty()) {
                 log.accept(accepted);
             }

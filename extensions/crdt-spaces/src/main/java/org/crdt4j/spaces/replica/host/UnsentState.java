@@ -75,6 +75,7 @@ public final class UnsentState {
      * @param log its settings give a replica ID of the device that has no events
      * @param initial supplies the initial content that was written on the device
      * @param isUnjudged tells the replica IDs whose pushes may have values that no rule has seen, because their upload has replaced them
+     * @param keepTimes as for {@link Sending#uploadOfState}
      */
     public Optional<Lost> lost(
             Supplier<UnsentQueue.Log> log,
@@ -82,6 +83,7 @@ public final class UnsentState {
             Predicate<ReplicaId> isUnjudged,
             VersionVector server,
             VersionVector confirmed,
+            VersionVector keepTimes,
             int partBytes,
             int wholeBytes) {
         Set<String> objects = objectsWithLostChanges(server, confirmed);
@@ -101,7 +103,7 @@ public final class UnsentState {
                         List<byte[]> joined = sending.uploadJoined(
                                 server, partBytes, wholeBytes, () -> messages.encodePlainly(asMade));
                         List<byte[]> parts = joined.isEmpty() || showsStepsOf(isUnjudged, joined)
-                                ? sending.uploadOfState(server, partBytes, wholeBytes)
+                                ? sending.uploadOfState(server, keepTimes, partBytes, wholeBytes)
                                 : joined;
                         return new Lost(
                                 parts,

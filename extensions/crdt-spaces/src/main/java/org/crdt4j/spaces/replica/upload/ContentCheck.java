@@ -56,7 +56,7 @@ final class ContentCheck {
 
     <T extends Crdt<D, C>, D extends Delta<D>, C> void check(
             ObjectEntry<T, D, C> entry, ReplicaId author, Message.Part part) {
-        D delta = deltas.deltaOf(entry, part.row()).value();
+        D delta = deltas.deltaOf(entry, part.row(), author, part.last()).value();
         if (entry instanceof DottedEntry<?, ?, ?>) {
             deltas.forEachRemoval(part.row(), this::checkKnown);
         }

@@ -22,7 +22,8 @@ import org.crdt4j.replica.store.ObjectEntry;
 public final class FutureTimes {
 
     /* A server does not trust the clock of a device, which gives the present time to what the server lacks, see UnsentWrites. An object that
-     * already has a future time accepts more, since a write has to follow those that it has seen. So do operations, which keep their times. */
+     * already has a future time accepts more, since a write has to follow those that it has seen. So do operations, which keep their times,
+     * and writes that a server has accepted and a restore has lost: a new event for such a write would undo its removal on another device. */
 
     /* a clock that was never set, or was set to another century, is off by more than this */
     static final long MAX_MILLIS = Duration.ofDays(3_653).toMillis();
@@ -33,15 +34,19 @@ public final class FutureTimes {
      * Decodes the content that a device has sent for an object.
      *
      * @param notAfter the latest time that is normally accepted
+     * @param isSigned whether a server has accepted these events before
      * @param decoding decodes the content, given the latest acceptable time
      * @throws LimitExceededException if a time is too late
      */
     static <T extends Crdt<D, C>, D extends Delta<D>, C, R> R decode(
-            ObjectEntry<T, D, C> entry, HybridTimestamp notAfter, Function<HybridTimestamp, R> decoding) {
+            ObjectEntry<T, D, C> entry,
+            HybridTimestamp notAfter,
+            boolean isSigned,
+            Function<HybridTimestamp, R> decoding) {
         try {
             return decoding.apply(notAfter);
         } catch (LimitExceededException refusal) {
-            if (!refusal.isAboutClocks() || !takesLater(entry, notAfter)) {
+            if (!refusal.isAboutClocks() || !takesLater(entry, notAfter, isSigned)) {
                 throw refusal;
             }
             return decoding.apply(HybridTimestamp.of(notAfter.millis() + MAX_MILLIS, 0));
@@ -49,9 +54,11 @@ public final class FutureTimes {
     }
 
     private static <T extends Crdt<D, C>, D extends Delta<D>, C> boolean takesLater(
-            ObjectEntry<T, D, C> entry, HybridTimestamp notAfter) {
+            ObjectEntry<T, D, C> entry, HybridTimestamp notAfter, boolean isSigned) {
         return notAfter.millis() < HybridTimestamp.MAX_MILLIS - MAX_MILLIS
-                && (entry.operations().isPresent() || latest(entry, dot -> true).compareTo(notAfter) > 0);
+                && (isSigned
+                        || entry.operations().isPresent()
+                        || latest(entry, dot -> true).compareTo(notAfter) > 0);
     }
 
     /** Returns the latest time in a row with operations. It is zero for any other row, and for one that cannot be read or would be refused. */

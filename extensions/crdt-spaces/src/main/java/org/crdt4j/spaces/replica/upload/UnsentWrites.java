@@ -17,14 +17,14 @@ import org.crdt4j.replica.write.Updates;
 
 /**
  * Gives the present time to the writes of a device that its server would refuse. Each gets a new event, which would undo a removal of the
- * old one. So only writes that the server lacks are changed: no other replica can have removed those. This is for writes that the log has only
+ * old one. So only writes that no server has stored are changed: no other replica can have removed those. This is for writes that the log has only
  * as a part of a state; those of its pushes get {@link PresentTimes}.
  */
 record UnsentWrites(ReplicaState state, Updates updates, ObjectLookup lookup) {
 
     private static final int MAX_WRITES_OF_AN_EVENT = 4_096;
 
-    /** Corrects the writes beyond the version of the server. */
+    /** Corrects the writes beyond a version. */
     void bringToThePresent(VersionVector sent) {
         for (ObjectEntry<?, ?, ?> entry : List.copyOf(state.history().index().since(sent))) {
             correct(entry, sent);

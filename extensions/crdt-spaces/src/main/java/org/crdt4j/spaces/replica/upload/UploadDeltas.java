@@ -11,6 +11,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
@@ -28,35 +29,53 @@ public final class UploadDeltas implements DeltaSource {
     private record Content(ObjectDelta<?, ?, ?> delta, HybridTimestamp latest, Map<ReplicaId, Long> removals) {}
 
     private final ReplicaSettings settings;
+    private final VersionVector signed;
     private final @Nullable LongConsumer meter;
 
     /* The key is the content of a row. The rows that are made of a checked one share that array. */
     private final IdentityHashMap<byte[], Content> contents = new IdentityHashMap<>(2);
 
     public UploadDeltas(ReplicaSettings settings) {
-        this(settings, null);
+        this(settings, VersionVector.empty(), null);
     }
 
-    /** Creates an instance that tells a meter, if there is one, about how much heap each decoded piece takes. */
-    public UploadDeltas(ReplicaSettings settings, @Nullable LongConsumer meter) {
+    /**
+     * Creates an instance that tells a meter, if there is one, about how much heap each decoded piece takes.
+     *
+     * @param signed the events that a server has accepted before
+     */
+    public UploadDeltas(ReplicaSettings settings, VersionVector signed, @Nullable LongConsumer meter) {
+        this.signed = signed;
         this.settings = settings;
         this.meter = meter;
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the row names the type with which it was decoded
     public <T extends Crdt<D, C>, D extends Delta<D>, C> Decoded<D> deltaOf(
             ObjectEntry<T, D, C> entry, Message.Row row) {
+        return deltaOf(entry, row, false);
+    }
+
+    /** Like the other form, for a row whose last event is known. */
+    <T extends Crdt<D, C>, D extends Delta<D>, C> Decoded<D> deltaOf(
+            ObjectEntry<T, D, C> entry, Message.Row row, ReplicaId author, long last) {
+        return deltaOf(entry, row, signed.covers(author, last));
+    }
+
+    @SuppressWarnings("unchecked") // the row names the type with which it was decoded
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> Decoded<D> deltaOf(
+            ObjectEntry<T, D, C> entry, Message.Row row, boolean isSigned) {
         Content content = contents.get(row.content());
         if (content == null || !entry.isReadable()) {
-            content = decode(entry, row);
+            content = decode(entry, row, isSigned);
             contents.put(row.content(), content);
         }
         return new Decoded<>((D) content.delta.delta, content.latest);
     }
 
     /* A watched format also refuses the unknown values that a document would otherwise keep. */
-    private <T extends Crdt<D, C>, D extends Delta<D>, C> Content decode(ObjectEntry<T, D, C> entry, Message.Row row) {
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> Content decode(
+            ObjectEntry<T, D, C> entry, Message.Row row, boolean isSigned) {
         Map<ReplicaId, Long> removals = new HashMap<>();
         EventWatch<D> watch = new EventWatch<>(
                 entry.type().format(),
@@ -67,6 +86,7 @@ public final class UploadDeltas implements DeltaSource {
         Decoded<D> decoded = FutureTimes.decode(
                 entry,
                 settings.clock().latestAcceptable(),
+                isSigned,
                 latest -> settings.codec().decode(format, row.content(), latest));
         return new Content(
                 new ObjectDelta<>(row.name(), entry.type(), decoded.value()), decoded.latestTimestamp(), removals);

@@ -56,7 +56,7 @@ public final class Uploads {
      */
     public List<byte[]> since(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
         List<byte[]> joined = joined(seen, maxBytes, wholeBytes, stored);
-        return joined.isEmpty() && !seen.covers(state.version()) ? ofState(seen, maxBytes, wholeBytes) : joined;
+        return joined.isEmpty() && !seen.covers(state.version()) ? ofState(seen, seen, maxBytes, wholeBytes) : joined;
     }
 
     /** Like {@link #since}, but returns nothing if the changes can be sent only as a state. */
@@ -104,7 +104,7 @@ public final class Uploads {
         }
         DotlessChanges known = dotless.get();
         Map<Effect.Key, Message.Row> rows = known.completeIn(state); // first, since the next step may make events
-        List<Message.AnyPush> ofState = known.replace(pushesOfState(seen, maxBytes, maxBytes), rows);
+        List<Message.AnyPush> ofState = known.replace(pushesOfState(seen, seen, maxBytes, maxBytes), rows);
         List<byte[]> kept = messages(withWholeInitialContent(ofState, stored), maxBytes);
         if (!kept.isEmpty()) {
             kept.addAll(KeptState.linksSince(seen, state));
@@ -145,12 +145,14 @@ public final class Uploads {
     /**
      * Like {@link #since}, but made of the present state, which lacks the values that were removed in the meantime. The state does not tell
      * where transactions end, so it is divided only if it has to be.
+     *
+     * @param keepTimes further writes that stay as they are, even if they are dated in the future
      */
-    public List<byte[]> ofState(VersionVector seen, int maxBytes, int wholeBytes) {
+    public List<byte[]> ofState(VersionVector seen, VersionVector keepTimes, int maxBytes, int wholeBytes) {
         /* Unlike a transaction, a state may exceed what the codec can encode as one message. */
         int most =
                 Math.max(maxBytes, Math.min(wholeBytes, state.codec().limits().maxMessageBytes()));
-        List<Message.AnyPush> pushes = pushesOfState(seen, maxBytes, most);
+        List<Message.AnyPush> pushes = pushesOfState(seen, seen.join(keepTimes), maxBytes, most);
         if (PushJoin.sizeOf(pushes) <= most) {
             try {
                 return messages(pushes, most);
@@ -161,8 +163,9 @@ public final class Uploads {
         return messages(pushes, maxBytes);
     }
 
-    private List<Message.AnyPush> pushesOfState(VersionVector seen, int maxBytes, int wholeBytes) {
-        unsent.bringToThePresent(seen);
+    private List<Message.AnyPush> pushesOfState(
+            VersionVector seen, VersionVector keepTimes, int maxBytes, int wholeBytes) {
+        unsent.bringToThePresent(keepTimes);
         return new StatePushes(state, unreadable, updates, seen).all(maxBytes, wholeBytes);
     }
 

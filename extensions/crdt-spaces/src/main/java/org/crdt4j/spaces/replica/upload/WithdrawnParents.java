@@ -49,7 +49,7 @@ final class WithdrawnParents {
             parents.removeIf(parent -> posts.covers(parent) || !isInUpload(parent, author, part));
             if (!parents.isEmpty() && !causal.context().covers(contextOf(parents))) {
                 Message.Row row = delta.with(removing(causal, parents)).encode(state.codec());
-                var unused = deltas.deltaOf(entry, row);
+                var unused = deltas.deltaOf(entry, row, author, part.last());
                 return row;
             }
         }

@@ -326,7 +326,7 @@ class UploadTest {
 
         for (List<byte[]> parts : List.of(
                 host.sending().upload(VersionVector.empty(), LARGE, LARGE, () -> stored),
-                host.sending().uploadOfState(VersionVector.empty(), LARGE, LARGE))) {
+                host.sending().uploadOfState(VersionVector.empty(), VersionVector.empty(), LARGE, LARGE))) {
             assertTrue(parts.stream()
                     .allMatch(part -> host.serving().lastEventsIn(List.of(part)).size() <= 1_024));
             Replica empty = open(1, () -> 0);
