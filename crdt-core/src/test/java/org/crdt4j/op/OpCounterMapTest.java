@@ -89,6 +89,17 @@ final class OpCounterMapTest {
     }
 
     @Test
+    void firstCountOfAReplica_thatIsTakenBack_leavesNothingInTheState() {
+        b.update(map -> map.increment("tea"));
+        a.object().join(b.object().state());
+        a.update(map -> map.increment("milk"));
+
+        assertTrue(a.object().revertTo(b.object(), ReplicaId.of(1), 1));
+
+        assertEquals(b.object().state(), a.object().state());
+    }
+
+    @Test
     void observer_isToldOfEachChange() {
         List<MapChange<String, ValueChange<BigInteger>>> changes = new ArrayList<>();
         a.object().observe(changes::add);
