@@ -17,8 +17,8 @@ import org.crdt4j.replica.write.Updates;
 
 /**
  * Gives the present time to the writes of a device that its server would refuse. Each gets a new event, which would undo a removal of the
- * old one. So only writes that no server has stored are changed: no other replica can have removed those. This is for writes that the log has only
- * as a part of a state; those of its pushes get {@link PresentTimes}.
+ * old one. That cannot happen to a write that no server has stored, so the caller should leave out those that a restore has lost.
+ * This is for writes that the log has only as a part of a state; those of its pushes get {@link PresentTimes}.
  */
 record UnsentWrites(ReplicaState state, Updates updates, ObjectLookup lookup) {
 
