@@ -123,7 +123,9 @@ public final class Line {
             }
             boolean lags =
                     method.getName().equals("read") && laggingReads.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
-            Object result = call(lags ? lagging : real, method, arguments);
+            boolean wasCut = isCut;
+            Store called = real;
+            Object result = call(lags ? lagging : called, method, arguments, () -> wasCut && called != real);
             if (result instanceof Store.Lease taken) {
                 lease = taken;
                 return behindLine(taken);
@@ -152,12 +154,13 @@ public final class Line {
     private Store.Lease behindLine(Store.Lease taken) {
         Store giver = real;
         return proxy(Store.Lease.class, (proxy, method, arguments) -> {
+            boolean wasCut = isCut;
             if (method.getName().equals("identity")) {
                 return taken.identity();
-            } else if (method.getName().equals("append") && giver != real && !isCut) {
+            } else if (method.getName().equals("append") && giver != real && !wasCut) {
                 throw new FencedException(true);
             }
-            return call(taken, method, arguments);
+            return call(taken, method, arguments, () -> wasCut && giver != real);
         });
     }
 
@@ -165,14 +168,16 @@ public final class Line {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    private Object call(Object target, Method method, Object[] arguments) throws Throwable {
+    /* A call that began during an outage must not reach the old primary, even if a failover ends the outage meanwhile. */
+    private Object call(Object target, Method method, Object[] arguments, BooleanSupplier isOvertaken)
+            throws Throwable {
         String name = isQuestion(method, arguments) ? "head" : method.getName();
         calls.computeIfAbsent(name, key -> new AtomicInteger()).incrementAndGet();
         pass(before.remove(name));
         if (name.equals("append") && !((List<?>) arguments[0]).isEmpty()) {
             pass(before.remove(CHANGES));
         }
-        if (isCut) {
+        if (isCut || isOvertaken.getAsBoolean()) {
             throw new StoreException("the line is cut", null);
         }
         try {
