@@ -31,6 +31,11 @@ public final class TableIds<I> {
         return new TableIds<>((Class<I>) MethodType.methodType(type).wrap().returnType());
     }
 
+    /** Returns the class of the IDs. */
+    public Class<I> type() {
+        return type;
+    }
+
     /** Returns the text of an ID. */
     public String textOf(I id) {
         return form.nameOf(type.cast(Objects.requireNonNull(id, "id")));

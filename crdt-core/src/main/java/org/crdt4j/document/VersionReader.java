@@ -23,6 +23,7 @@ public final class VersionReader<R> {
     private @Nullable Document last;
 
     private boolean isLarge;
+    private boolean isMutable;
 
     /** Creates an instance for a record or a Kotlin data class. */
     public VersionReader(Class<R> type) {
@@ -42,7 +43,13 @@ public final class VersionReader<R> {
         Optional<R> record = document.findAny(type);
         /* A listener can change a twin in place, and the next report must not show that. */
         last = document.bound(Policy.ofAny(type)).hasTwins() ? null : document;
+        isMutable = last == null || document.hasReadMutable(Policy.ofAny(type));
         return record;
+    }
+
+    /** Returns whether all readers may get the record that was read last. */
+    public synchronized boolean hasReadImmutable() {
+        return !isMutable;
     }
 
     /** Returns whether this holds a large record, which would make the next read much cheaper. */

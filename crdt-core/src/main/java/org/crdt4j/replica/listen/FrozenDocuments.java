@@ -34,7 +34,8 @@ public record FrozenDocuments(Map<String, Supplier<Document>> byName, boolean is
         return entry.hasType(Document.type().name());
     }
 
-    private static Supplier<Document> frozen(ObjectEntry<?, ?, ?> entry) {
+    /** Returns the present state of a document. The caller holds the replica's lock. */
+    public static Supplier<Document> frozen(ObjectEntry<?, ?, ?> entry) {
         if (entry.isReadable()) {
             return entry.hold(live -> DocumentInternals.frozen((Document) live));
         }
