@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.crdt4j.internal.ChangesInPlace;
 import org.crdt4j.internal.Contents;
+import org.crdt4j.internal.InstanceNotes;
 import org.crdt4j.internal.Mutability;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.Registrations;
 import org.crdt4j.internal.Twins;
+import org.crdt4j.platform.PerClass;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,14 @@ final class MutableRecords {
 
     /** The record before and after the function of an update. They are one object if it has returned its argument unchanged. */
     record Update(Object before, Object after) {}
+
+    /* A read builds a mutable record anew for each reader, so its copy tells what that reader has changed. */
+    private static final PerClass<InstanceNotes<AtomicReference<Object>>> AS_READ = new PerClass<>() {
+        @Override
+        protected InstanceNotes<AtomicReference<Object>> computeValue(Class<?> type) {
+            return new InstanceNotes<>();
+        }
+    };
 
     /* finds the changed twins; null to copy the mutable parts that are no twins */
     private final @Nullable ChangesInPlace changes;
@@ -48,6 +59,47 @@ final class MutableRecords {
         }
         document.reads().clear();
         return reader.get();
+    }
+
+    /** Returns a record that the application gets from a read, and keeps a copy of its mutable parts for as long as it is in use. */
+    static Object handedOut(Policy<?> policy, Object record) {
+        try {
+            Object copy = policy.hasMutableRecords() ? new MutableRecords(null).copyOf(policy, record) : record;
+            if (copy != record) {
+                AS_READ.get(record.getClass()).keep(record, new AtomicReference<>(copy));
+            }
+        } catch (IllegalStateException _) {
+            // the constructor refuses its own result, which must not prevent a read
+        }
+        return record;
+    }
+
+    /** Notes that a record has been written as it is, so it may be the earlier record of the next write. */
+    static void written(Policy<?> policy, Object record) {
+        AtomicReference<Object> note = AS_READ.get(record.getClass()).of(record);
+        if (note != null) {
+            Object copy = new MutableRecords(null).copyOf(policy, record);
+            note.set(copy == record ? null : copy);
+        }
+    }
+
+    /** Refuses the earlier record of a write if the application has changed a part of it that is no twin, since the write would miss that. */
+    static void checkAsRead(Policy<?> policy, Object record) {
+        AtomicReference<Object> note = AS_READ.get(record.getClass()).of(record);
+        Object asRead = note == null ? null : note.get();
+        if (asRead == null || Contents.areSame(asRead, record)) {
+            return;
+        }
+        Object second = new MutableRecords(null).copyOf(policy, asRead);
+        for (RecordPart part : RecordType.of(record.getClass()).parts()) {
+            Object read = part.valueIn(asRead);
+            /* A part without equals can differ from all its copies. */
+            if (!Contents.areSame(read, part.valueIn(record)) && Contents.areSame(read, part.valueIn(second))) {
+                throw new IllegalArgumentException(record.getClass().getName() + "." + part.name()
+                        + " has been changed in the record that was read, so comparing the two records would miss that change."
+                        + " Nothing was written. Change a copy of that component, or make the change inside update");
+            }
+        }
     }
 
     /** Applies the function of an update to a result of {@link #readStored}. */
