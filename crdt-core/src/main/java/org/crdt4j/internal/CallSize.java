@@ -3,6 +3,7 @@ package org.crdt4j.internal;
 
 import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.IntConsumer;
@@ -49,6 +50,24 @@ public final class CallSize implements IntConsumer {
             case Map<?, ?> map -> 8L * map.size();
             default -> value.getClass().isArray() ? 4L * Array.getLength(value) : 0;
         };
+    }
+
+    /** Returns what counts of an edited text: if it is long, only the part from its first to its last difference. */
+    public static CharSequence changedPart(String before, String after) {
+        if (3L * after.length() <= LIMIT) {
+            return after;
+        }
+        int common = Math.min(before.length(), after.length());
+        int start = 0;
+        while (start < common && before.charAt(start) == after.charAt(start)) {
+            start++;
+        }
+        int tail = 0;
+        while (start + tail < common
+                && before.charAt(before.length() - 1 - tail) == after.charAt(after.length() - 1 - tail)) {
+            tail++;
+        }
+        return CharBuffer.wrap(after, start, after.length() - tail);
     }
 
     /** Like {@link #check(long)}, for the characters of a text in UTF-8. */
