@@ -119,7 +119,8 @@ public final class ExpectedValues {
             }
         }
         throw new IllegalArgumentException("the field " + place + " has the type "
-                + forms.get(0).declared().getTypeName() + ", and the " + value.getClass().getSimpleName() + " '"
+                + forms.get(0).declared().getTypeName() + ", and the "
+                + value.getClass().getSimpleName() + " '"
                 + PrintableText.escape(value.toString()) + "' is no such value");
     }
 

@@ -38,7 +38,8 @@ record IndexState<I, K, R>(
      * @param record null unless the order needs it
      * @param keys empty if it is unreadable
      */
-    record Entry<I, R>(I id, RecordVersion version, @Nullable R record, List<?> keys) {}
+    record Entry<I, R>(
+            I id, RecordVersion version, @Nullable R record, List<?> keys) {}
 
     /** The records of a key. Most entries share the list of only that key. */
     record Group<I, K, R>(List<K> alone, SortedTree<Entry<I, R>, Entry<I, R>> entries) {}
@@ -133,7 +134,9 @@ record IndexState<I, K, R>(
                 unreadable = unreadable.without(before);
                 before.keys.forEach(key -> remove(before, group((K) key)));
             }
-            I id = version == null ? null : before != null ? before.id : definition.idOf(name).orElse(null);
+            I id = version == null
+                    ? null
+                    : before != null ? before.id : definition.idOf(name).orElse(null);
             Entry<I, R> after = version == null || id == null ? null : entryOf(name, id, version);
             if (after == null) {
                 byName = before == null ? byName : byName.without(name);

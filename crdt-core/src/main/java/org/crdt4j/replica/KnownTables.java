@@ -42,7 +42,8 @@ final class KnownTables {
         return uses == null
                 ? List.of()
                 : uses.stream()
-                        .filter(use -> use.ids.idOf(document.substring(slash + 1)).isPresent())
+                        .filter(use ->
+                                use.ids.idOf(document.substring(slash + 1)).isPresent())
                         .<Policy<?>>map(Use::policy)
                         .toList();
     }
