@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** What happens with odd, large and many things. The page on types says it in words. */
 @Tag("slow")
+@Tag("scale-4")
 class ExtremesTest {
 
     /* ten million take a heap of 5 GiB: the profile `thorough` asks for them */

@@ -13,11 +13,13 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replicas with different versions of a record, some of which pass on components that they do not know. */
+@Tag("thresholds")
 final class MixedVersionsTest {
 
     private static final class Old {

@@ -28,11 +28,13 @@ import org.crdt4j.op.OpLastWriterWinsMap;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.op.OpSequence;
 import org.crdt4j.op.OpText;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every operation-based type with crashes between sending and saving, late joiners, slow clocks and compaction. */
+@Tag("laws")
 class OpReplicaLawsTest {
 
     private static final Codec CODEC = TypeCase.codec();

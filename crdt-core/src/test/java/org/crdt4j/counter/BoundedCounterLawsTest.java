@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.testkit.Event;
@@ -19,6 +20,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link BoundedCounter}: the value is the increments minus the decrements. In a causally complete state it is never negative;
  * if causes are missing, it is at least 0. A count brings all earlier ones of its replica and kind.
  */
+@Tag("laws")
 public final class BoundedCounterLawsTest {
 
     /** The kind of an operation. */

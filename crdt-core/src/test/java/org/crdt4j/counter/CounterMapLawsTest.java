@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.MapChange;
@@ -21,6 +22,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link CounterMap}: each key is a resettable counter, which a remove resets; the key is present as long as a step of it was
  * not cancelled.
  */
+@Tag("laws")
 public final class CounterMapLawsTest {
 
     private static final List<String> KEYS = List.of("k", "l");

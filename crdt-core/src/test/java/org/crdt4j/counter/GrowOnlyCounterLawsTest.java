@@ -4,12 +4,14 @@ package org.crdt4j.counter;
 import java.math.BigInteger;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.testkit.Event;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link GrowOnlyCounter}: the sum of all visible increments. An increment brings all earlier ones of its replica. */
+@Tag("laws")
 public final class GrowOnlyCounterLawsTest {
 
     public static Subject<GrowOnlyCounter, Tally, ValueChange<BigInteger>, Long> subject() {

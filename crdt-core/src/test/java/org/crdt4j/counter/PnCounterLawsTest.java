@@ -4,11 +4,13 @@ package org.crdt4j.counter;
 import java.math.BigInteger;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link PnCounter}: the sum of all visible steps. A step brings all earlier ones of its replica in the same direction. */
+@Tag("laws")
 public final class PnCounterLawsTest {
 
     public static Subject<PnCounter, PnCounter.Tallies, ValueChange<BigInteger>, Long> subject() {

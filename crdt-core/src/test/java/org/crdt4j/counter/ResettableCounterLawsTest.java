@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.testkit.Event;
@@ -24,6 +25,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link ResettableCounter}: the sum of the visible steps that no visible reset has seen. A step brings all earlier ones of its
  * replica, and the resets of them that the replica knows.
  */
+@Tag("laws")
 public final class ResettableCounterLawsTest {
 
     /** A step, or a reset. */

@@ -17,6 +17,7 @@ import java.util.random.RandomGenerator;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
@@ -26,6 +27,7 @@ import org.crdt4j.testkit.Specification;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link LatticeVariable} over each combinator of {@link Lattice}; the specifications do not use a join. */
+@Tag("laws")
 public final class LatticeVariableLawsTest {
 
     private static <V> void check(

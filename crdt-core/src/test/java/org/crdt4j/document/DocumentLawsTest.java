@@ -13,6 +13,7 @@ import java.util.random.RandomGenerator;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.counter.ResettableCounterLawsTest;
 import org.crdt4j.crdt.Causal;
@@ -44,6 +45,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link Document}: a field is present as long as a change of it remains that no later change or remove of it has seen, or as it
  * has content. For a nested document, only a change that has added it counts. The value of a field is that of its kind, and a remove empties it.
  */
+@Tag("laws")
 public final class DocumentLawsTest {
 
     private static final List<FieldPath> LEAVES = List.of(

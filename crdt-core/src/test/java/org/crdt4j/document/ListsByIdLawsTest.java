@@ -23,9 +23,11 @@ import org.crdt4j.document.Checklists.Task;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three users change one checklist at random, and their changes arrive late and in any order. */
+@Tag("laws")
 class ListsByIdLawsTest {
 
     private static final int IDS = 6;

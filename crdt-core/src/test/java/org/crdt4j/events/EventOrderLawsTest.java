@@ -26,10 +26,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 
 /** Any order and repetition of timely events, at any replicas, gives the result of a central computation. */
+@Tag("laws")
 final class EventOrderLawsTest {
 
     /** Each event comes up to three times, some in transactions that commit or fail, between reads and exchanges. */

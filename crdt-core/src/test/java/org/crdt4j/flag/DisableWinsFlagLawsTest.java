@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.crdt.ValueChange;
@@ -14,6 +15,7 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link DisableWinsFlag}: the flag is on if events remain that no later one has seen, and all of them are enables. */
+@Tag("laws")
 public final class DisableWinsFlagLawsTest {
 
     /** The operations. */

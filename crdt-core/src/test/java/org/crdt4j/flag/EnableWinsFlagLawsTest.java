@@ -4,6 +4,7 @@ package org.crdt4j.flag;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ValueChange;
@@ -13,6 +14,7 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link EnableWinsFlag}: the flag is on as long as an enable remains that no later event has seen. */
+@Tag("laws")
 public final class EnableWinsFlagLawsTest {
 
     /** The operations. */

@@ -4,12 +4,14 @@ package org.crdt4j.flag;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.testkit.History;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link GrowOnlyFlag}: the flag is on if a visible event has enabled it. */
+@Tag("laws")
 public final class GrowOnlyFlagLawsTest {
 
     /** The operations. */

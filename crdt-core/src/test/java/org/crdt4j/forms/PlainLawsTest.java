@@ -32,12 +32,14 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.types.BuiltinTypes;
 import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What holds for every built-in type outside of a replica. */
+@Tag("laws")
 class PlainLawsTest {
 
     private static final String TYPES = "org.crdt4j.forms.PlainTypes#stateBased";

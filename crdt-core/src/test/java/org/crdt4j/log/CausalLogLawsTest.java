@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.Causal;
@@ -27,6 +28,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link CausalLog}: of the posts that no clear has seen, the next one is always the earliest whose parents all precede or were
  * removed.
  */
+@Tag("laws")
 public final class CausalLogLawsTest {
 
     private static final long NOON = 1_000_000_000_000L;

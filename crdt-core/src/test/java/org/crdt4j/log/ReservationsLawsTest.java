@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.Causal;
@@ -23,6 +24,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link Reservations}: the events that no removal has seen, by time, replica and number; a reservation is accepted if the
  * stock remaining before it is sufficient.
  */
+@Tag("laws")
 public final class ReservationsLawsTest {
 
     private static final long NOON = 1_000_000_000_000L;

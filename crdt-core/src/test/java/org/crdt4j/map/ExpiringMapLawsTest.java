@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.Stamped;
@@ -27,6 +28,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link ExpiringMap} while no lease expires: the value of a key is the greatest of its remaining writes, by time, replica and
  * number; a renewal writes the value that its author saw again. {@link ExpiringMapLeasesTest} tests expiry.
  */
+@Tag("laws")
 public final class ExpiringMapLawsTest {
 
     private static final List<String> KEYS = List.of("a", "b", "c");

@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
@@ -29,6 +30,7 @@ import org.crdt4j.testkit.Subject;
  * are writes. A write replaces those that its author saw, unless it has an explicit time and one of them is later.
  *
  */
+@Tag("laws")
 public final class LastWriterWinsMapLawsTest {
 
     private static final List<String> KEYS = List.of("a", "b", "c");

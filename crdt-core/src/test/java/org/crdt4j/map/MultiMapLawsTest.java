@@ -10,6 +10,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
@@ -22,6 +23,7 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link MultiMap}: a value is under a key as long as a put remains that no later event on it has seen. */
+@Tag("laws")
 public final class MultiMapLawsTest {
 
     private static final List<String> KEYS = List.of("k", "l");

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
@@ -37,6 +38,7 @@ import org.crdt4j.testkit.SmallScope;
  * The laws of {@link ObservedRemoveMap}: a key is present as long as an update remains that no remove, clear or later update has seen, or
  * as its child has content; its value is that of the child, and a remove empties the child.
  */
+@Tag("laws")
 public final class ObservedRemoveMapLawsTest {
 
     public static ObservedRemoveMapSubject<

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.testkit.Event;
 import org.crdt4j.testkit.History;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** An operation-based object that is deleted repeatedly keeps the laws. It is a counter, so each operation shows in the value. */
+@Tag("laws")
 final class DeletionLawsTest {
 
     private static final long DELETE = 0;

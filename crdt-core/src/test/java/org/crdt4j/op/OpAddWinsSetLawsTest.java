@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
@@ -17,6 +18,7 @@ import org.crdt4j.testkit.OperationLaws;
 import org.crdt4j.testkit.Subject;
 
 /** A set has the same elements with operations, deltas and whole states. */
+@Tag("laws")
 public final class OpAddWinsSetLawsTest {
 
     static Subject<AddWinsSet<String>, Causal<DotMap<String, DotSet>>, SetChange<String>, Op> oneByOne() {

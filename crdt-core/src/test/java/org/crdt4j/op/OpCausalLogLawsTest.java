@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.Causal;
@@ -21,6 +22,7 @@ import org.crdt4j.testkit.OperationLaws;
 import org.crdt4j.testkit.Subject;
 
 /** Posts are in the same order with operations, deltas and whole states. */
+@Tag("laws")
 public final class OpCausalLogLawsTest {
 
     private static final long MORNING = 10;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.counter.CountStore;
 import org.crdt4j.counter.CounterMap;
@@ -19,6 +20,7 @@ import org.crdt4j.testkit.OperationLaws;
 import org.crdt4j.testkit.Subject;
 
 /** As long as no key is removed, a map of counters has the same counts with operations, deltas and whole states. */
+@Tag("laws")
 public final class OpCounterMapLawsTest {
 
     private static final List<String> KEYS = List.of("k", "l", "m");

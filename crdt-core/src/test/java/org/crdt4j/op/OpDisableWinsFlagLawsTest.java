@@ -3,6 +3,7 @@ package org.crdt4j.op;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.crdt.ValueChange;
@@ -13,6 +14,7 @@ import org.crdt4j.testkit.OperationLaws;
 import org.crdt4j.testkit.Subject;
 
 /** A flag in which disabling wins is the same with operations, deltas and whole states. */
+@Tag("laws")
 public final class OpDisableWinsFlagLawsTest {
 
     /* a standalone flag is never removed */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
@@ -21,6 +22,7 @@ import org.crdt4j.testkit.OperationLaws;
 import org.crdt4j.testkit.Subject;
 
 /** A map has the same newest entries with operations, deltas and whole states. */
+@Tag("laws")
 public final class OpLastWriterWinsMapLawsTest {
 
     private static final long MORNING = 10;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.Stamped;
@@ -18,6 +19,7 @@ import org.crdt4j.testkit.OperationLaws;
 import org.crdt4j.testkit.Subject;
 
 /** The newest write is the same with operations, deltas and whole states. */
+@Tag("laws")
 public final class OpLastWriterWinsRegisterLawsTest {
 
     private static final long BEFORE_NOON = 999_999_999_990L;

@@ -4,6 +4,7 @@ package org.crdt4j.op;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
@@ -17,6 +18,7 @@ import org.crdt4j.testkit.OperationLaws;
 import org.crdt4j.testkit.Subject;
 
 /** A set in which removing wins has the same elements with operations, deltas and whole states. */
+@Tag("laws")
 public final class OpRemoveWinsSetLawsTest {
 
     static Subject<RemoveWinsSet<String>, Causal<DotMap<String, RemoveWins>>, SetChange<String>, Op> oneByOne() {

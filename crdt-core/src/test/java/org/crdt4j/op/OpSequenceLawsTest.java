@@ -3,6 +3,7 @@ package org.crdt4j.op;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.sequence.SequenceLawsTest;
 import org.crdt4j.sequence.SequenceOperation;
 import org.crdt4j.sequence.SlowText.Op;
@@ -10,6 +11,8 @@ import org.crdt4j.testkit.OperationLaws;
 import org.junit.jupiter.api.Test;
 
 /** A list is the same with operations, deltas and whole states. */
+@Tag("laws")
+@org.junit.jupiter.api.Tag("laws")
 public final class OpSequenceLawsTest {
 
     private static SequenceOperation prepare(OpSequence<String> list, Op op) {

@@ -3,12 +3,14 @@ package org.crdt4j.op;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.sequence.SequenceOperation;
 import org.crdt4j.sequence.SlowText.Op;
 import org.crdt4j.sequence.TextLawsTest;
 import org.crdt4j.testkit.OperationLaws;
 
 /** A text is the same with operations, deltas and whole states. */
+@Tag("laws")
 public final class OpTextLawsTest {
 
     static SequenceOperation prepare(OpText text, Op op) {

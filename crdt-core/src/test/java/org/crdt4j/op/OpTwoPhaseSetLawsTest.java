@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.op.OpTwoPhaseSet.Operation;
 import org.crdt4j.set.TwoPhaseSet;
@@ -16,6 +17,7 @@ import org.crdt4j.testkit.OperationLaws;
 import org.crdt4j.testkit.Subject;
 
 /** A set in which removed elements stay removed has the same elements with operations, deltas and whole states. */
+@Tag("laws")
 public final class OpTwoPhaseSetLawsTest {
 
     static Subject<TwoPhaseSet<String>, Phases<String>, SetChange<String>, Op> subject() {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
@@ -18,6 +19,7 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** An operation-based object in its state-based form keeps the laws of state-based types; its specification includes causal delivery. */
+@Tag("laws")
 public final class OperationObjectLawsTest {
 
     public static Subject<

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
@@ -26,6 +27,7 @@ import org.crdt4j.testkit.SpecificationLaws;
 import org.crdt4j.testkit.Subject;
 
 /** One history, four variants, one value: with operations, deltas, whole states, and as a log of operations. */
+@Tag("laws")
 final class PureOperationLogLawsTest {
 
     static OperationLaws<

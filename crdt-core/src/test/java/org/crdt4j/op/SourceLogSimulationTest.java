@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every event of a log counts once, at every consumer; the test detects faulty consumers. */
+@Tag("simulation")
 final class SourceLogSimulationTest {
 
     private static final long[] SEEDS = Scale.seeds(2, 15);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.Stamped;
@@ -23,6 +24,7 @@ import org.crdt4j.testkit.Subject;
  * replaces those that its author saw, unless it has an explicit time and one of them is later. A clear
  * leaves nothing.
  */
+@Tag("laws")
 public final class LastWriterWinsRegisterLawsTest {
 
     /** An assignment, optionally with an explicit time; a clear if there is no value. */

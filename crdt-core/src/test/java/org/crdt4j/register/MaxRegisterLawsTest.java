@@ -5,12 +5,14 @@ import java.util.Comparator;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link MaxRegister}: the greatest of all visible values. */
+@Tag("laws")
 public final class MaxRegisterLawsTest {
 
     public static Subject<

@@ -7,6 +7,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ValueChange;
@@ -15,6 +16,7 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link MultiValueRegister}: all values that no later assignment or clear has seen. */
+@Tag("laws")
 public final class MultiValueRegisterLawsTest {
 
     /** An assignment, or a clear. */

@@ -6,12 +6,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link StageRegister}: the first stage that includes all visible advances. */
+@Tag("laws")
 public final class StageRegisterLawsTest {
 
     private static final Stages STAGES = Stages.builder()

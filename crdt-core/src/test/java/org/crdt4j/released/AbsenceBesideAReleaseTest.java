@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The last release takes the changes of a member that returns after a provisional retirement. */
 @Tag("slow")
+@Tag("thresholds")
 final class AbsenceBesideAReleaseTest {
 
     private static void send(byte[] message, Replica today, AnyReplica old) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replica that has missed more operations than a counter keeps gets its sums, also from or at the last release. */
+@Tag("thresholds")
 final class BusyCounterBesideAReleaseTest {
 
     private static final long SEED = Long.getLong("crdt4j.seed", 1);

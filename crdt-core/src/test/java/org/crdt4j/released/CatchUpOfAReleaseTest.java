@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A replica of a released version understands replayed pushes, and the receipts of a scan. */
 @Tag("slow")
+@Tag("thresholds")
 final class CatchUpOfAReleaseTest {
     private static final int ORDERS = 150;
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Expiry and reclaims are ordinary changes to the last release, which applies them and passes them on. */
 @Tag("slow")
+@Tag("thresholds")
 final class ExpiryBesideTheReleasesTest {
 
     private long nanos;

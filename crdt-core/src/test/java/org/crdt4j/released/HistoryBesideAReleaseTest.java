@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Release 0.3.0 ignored the history of a record in documents. A program with such a history keeps its values after the upgrade. */
 @Tag("older")
+@Tag("thresholds")
 class HistoryBesideAReleaseTest {
     private final AnyJobs released = ReleasedVersion.V0_3_0.start(AnyJobs.class, JobsProgram.class);
     private final AnyJobs notUpgraded = ReleasedVersion.V0_3_0.start(AnyJobs.class, JobsProgram.class);

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** Values, list order, digests, encoded states and the reports to listeners are the same in today's version and in the last release. */
 @Tag("slow")
+@Tag("thresholds")
 final class MixedClusterTest {
 
     @Test

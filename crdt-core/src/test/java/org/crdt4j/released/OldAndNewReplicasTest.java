@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes of a cluster are upgraded one by one, so replicas of a released version and of today's exchange messages. */
 @Tag("slow")
+@Tag("thresholds")
 final class OldAndNewReplicasTest {
     private AnyReplica old;
     private AnyReplica today;

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The very messages of a release, kept as bytes: digests, pushes, rows and whole states of all types. They may still be under way, or stored
  * by an application, when today's version receives them. Never change the files; {@link #write} says how they came about.
  */
+@Tag("thresholds")
 final class ReleasedMessagesTest {
     private static final String MESSAGES = "-messages.bin";
     private static final String VALUES = "-messages.txt";

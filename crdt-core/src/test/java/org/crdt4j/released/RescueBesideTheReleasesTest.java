@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A concurrent change keeps an object, whichever of the replicas are of the last release. */
 @Tag("slow")
+@Tag("thresholds")
 final class RescueBesideTheReleasesTest {
 
     private static final long START = 1_800_000_000_000L;

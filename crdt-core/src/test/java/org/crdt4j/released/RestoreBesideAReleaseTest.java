@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Restarts and restores of a replica with a storage lose nothing beside the last release. */
 @Tag("slow")
+@Tag("thresholds")
 final class RestoreBesideAReleaseTest {
     private static final ReplicaId EU = ReplicaId.of(7);
 

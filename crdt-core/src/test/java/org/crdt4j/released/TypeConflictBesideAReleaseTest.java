@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two types under one name hold up no replica and lose nothing, beside the last release. */
 @Tag("slow")
+@Tag("thresholds")
 final class TypeConflictBesideAReleaseTest {
 
     private final Replica today = AnyRelease.withId(EveryType.replica("today"), new ReplicaId(9, 0))

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * read, and each one that is restored from an export, has to show what its version means according to a ledger.
  */
 @Tag("slow")
+@Tag("simulation")
 final class BackupNodeSimulationTest {
 
     record Item(int number) {}

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * added and not removed, in the order in which the writers saw them. The law tolerates two cases, which {@link ExpiryLimitsTest} shows,
  * and demands that the replicas agree in these too.
  */
+@Tag("simulation")
 final class ExpiryLawTest {
 
     private static final Duration LIFETIME = Duration.ofMinutes(30);

@@ -13,9 +13,11 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A change of a large set costs what the change costs, also after many removals. */
+@Tag("scale-4")
 class LargeSetTest {
 
     private static final int ELEMENTS = Scale.size(100_000);

@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the events received. Some schedules draw a time to live, and check that the replicas agree, keep recent items and delete everything
  * in the end. In others the clocks jump both ways.
  */
+@Tag("simulation")
+@Tag("scale-4")
 class ProtocolSimulationTest {
 
     private static final long[] SEEDS = Scale.seeds(13, 125);
@@ -116,6 +118,7 @@ class ProtocolSimulationTest {
     @ParameterizedTest
     @EnumSource(BrokenRules.class)
     @Tag("long")
+    @Tag("fixed-seeds")
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
         // Few schedules show this one, so the search begins near one that does.
         long first = broken == BrokenRules.RETIRED_COUNTED_TWICE ? 780 : 0;

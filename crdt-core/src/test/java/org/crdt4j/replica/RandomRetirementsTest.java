@@ -18,12 +18,14 @@ import org.crdt4j.error.InsufficientRightsException;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpPnCounter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Counters of every kind, sets and maps, while anybody is retired by anybody: the dead, the living, and those who are away with work
  * that nobody has seen. In the end each value is that of the history, exactly once. Replay a run with {@code -Dcrdt4j.seed=SEED}.
  */
+@Tag("simulation")
 class RandomRetirementsTest {
 
     private static final long[] SEEDS = Scale.seeds(20);

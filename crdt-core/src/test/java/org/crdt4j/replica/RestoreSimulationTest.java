@@ -20,6 +20,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpPnCounter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * <p>The repair is not guaranteed, as docs/operate/storage.md says. If replicas have refused each other and a disk is then given up,
  * an operation can depend on one that no replica has any more. It never takes effect, and a counter lacks exactly the operations that wait.
  */
+@Tag("simulation")
 class RestoreSimulationTest {
 
     @Test

@@ -56,6 +56,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * takes one in fifteen of those of four, and {@code -Dcrdt4j.scale=15} all.
  */
 @Tag("long")
+@Tag("thresholds")
+@Tag("scale-4")
 class SmallScopeTest {
 
     private static final int OPERATIONS = 4;

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs replicas without a storage, which end and take over identities from one another, through seeded schedules. Replay one with {@code
  * -Dtest=SuccessionSimulationTest -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale=NUMBER}.
  */
+@Tag("simulation")
 class SuccessionSimulationTest {
 
     private static final long[] SEEDS = Scale.seeds(5, 50);

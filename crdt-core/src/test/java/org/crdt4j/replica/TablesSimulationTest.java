@@ -19,12 +19,14 @@ import org.crdt4j.document.MergeAs;
 import org.crdt4j.house.Scale;
 import org.crdt4j.tree.TreeNode;
 import org.crdt4j.tree.TreePlace;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs replicas with a table and a tree while messages are lost, repeated and reordered, transactions fail, replicas restart and listeners
  * lag. Replay a schedule with {@code -Dtest=TablesSimulationTest -Dcrdt4j.seed=SEED}.
  */
+@Tag("simulation")
 final class TablesSimulationTest {
 
     record Card(

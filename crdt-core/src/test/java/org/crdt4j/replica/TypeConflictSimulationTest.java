@@ -15,10 +15,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.store.SyncRules;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas create a few names with three types, while messages are lost, objects are dropped and replicas restart. */
+@Tag("simulation")
 final class TypeConflictSimulationTest {
 
     private static final List<String> NAMES = List.of("a", "b", "c");

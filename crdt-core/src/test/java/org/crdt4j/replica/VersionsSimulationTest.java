@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale=NUMBER}.
  */
 @Tag("slow")
+@Tag("simulation")
 class VersionsSimulationTest {
 
     private static final long[] SEEDS = Scale.seeds(1, 20);

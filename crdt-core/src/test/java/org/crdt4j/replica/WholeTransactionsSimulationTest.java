@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * transaction is dropped, which is a limit of the promise: a scan may show such a transaction in parts.
  */
 @Tag("slow")
+@Tag("simulation")
 final class WholeTransactionsSimulationTest {
 
     enum Way {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.Test;
  * The laws of {@link MovableList}: an item is there as long as a write of it is that no other write or removal had seen; its value is the one set last in
  * these, and its place the one that it was moved to last. {@link PositionTest} holds the places to their order.
  */
+@Tag("laws")
+@org.junit.jupiter.api.Tag("laws")
 public final class MovableListLawsTest {
 
     /** What is done to a list. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.Passage;
@@ -23,6 +24,7 @@ import org.crdt4j.testkit.Specification;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link RichText}: the text is that of {@link SlowText}, and each character has of each name the latest mark that covers it. */
+@Tag("laws")
 public final class RichTextLawsTest {
 
     /** What is done to the text, or a mark of a part; without a value it takes marks away. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ListChange;
 import org.crdt4j.sequence.SlowText.Op;
@@ -13,6 +14,7 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link Sequence}, which are those of a {@link Text} whose characters are values. */
+@Tag("laws")
 public final class SequenceLawsTest {
 
     public static Subject<Sequence<String>, Causal<SequenceStore>, ListChange<String>, Op> subject() {

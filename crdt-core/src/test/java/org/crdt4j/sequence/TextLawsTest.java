@@ -4,6 +4,7 @@ package org.crdt4j.sequence;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.TextChange;
@@ -12,6 +13,7 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link Text}: it shows what {@link SlowText} shows, whatever comes late, twice or not at all. */
+@Tag("laws")
 public final class TextLawsTest {
 
     /** Texts whose leaves are so small that short ones have many. */

@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
@@ -17,6 +18,7 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link AddWinsSet}: an element is present as long as an add remains that no remove, clear or later add has seen. */
+@Tag("laws")
 public final class AddWinsSetLawsTest {
 
     private static final List<String> ALL = List.of("a", "b", "c", "d");

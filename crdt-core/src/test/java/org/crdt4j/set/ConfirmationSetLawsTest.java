@@ -10,6 +10,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.Confirmation;
 import org.crdt4j.crdt.Lattice.Both;
 import org.crdt4j.crdt.LatticeValue;
@@ -19,6 +20,7 @@ import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link ConfirmationSet}: confirmed as soon as one visible seal has the required number of visible confirmations. */
+@Tag("laws")
 public final class ConfirmationSetLawsTest {
 
     private static final List<String> ALL = List.of("bank", "shop", "fraud", "stock");

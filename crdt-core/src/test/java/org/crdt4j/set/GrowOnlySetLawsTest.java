@@ -7,12 +7,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.testkit.History;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link GrowOnlySet}: every added element is present. */
+@Tag("laws")
 public final class GrowOnlySetLawsTest {
 
     /** The elements to add. */

@@ -11,6 +11,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
@@ -26,6 +27,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link LastWriterWinsSet}: an element is present if the greatest of the remaining writes on it, by time, replica and number,
  * is an add. A write replaces those that its author saw, unless it has an explicit time and one of them is later.
  */
+@Tag("laws")
 public final class LastWriterWinsSetLawsTest {
 
     private static final List<String> ALL = List.of("a", "b", "c");

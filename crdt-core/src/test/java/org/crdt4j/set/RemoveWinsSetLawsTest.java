@@ -7,6 +7,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
@@ -21,6 +22,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link RemoveWinsSet}: an element is present if events on it remain that no later one has seen, and all of them are adds. A
  * clear leaves nothing of what it has seen; forgetting removes leaves nothing of absent elements.
  */
+@Tag("laws")
 public final class RemoveWinsSetLawsTest {
 
     private static final List<String> ALL = List.of("a", "b", "c");

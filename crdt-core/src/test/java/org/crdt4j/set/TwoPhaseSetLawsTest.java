@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.testkit.Event;
 import org.crdt4j.testkit.History;
@@ -18,6 +19,7 @@ import org.crdt4j.testkit.Subject;
  * The laws of {@link TwoPhaseSet}: an element is present if an add of it is visible and no remove. An add whose author had seen a remove
  * has no effect; a clear removes the elements that were present for its author.
  */
+@Tag("laws")
 public final class TwoPhaseSetLawsTest {
 
     private static final List<String> ALL = List.of("a", "b", "c", "d", "e", "f", "g", "h");

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.testkit.History;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link BloomFilter}: the set bits are those of all visible elements. */
+@Tag("laws")
 public final class BloomFilterLawsTest {
 
     private static final int BITS = 128;

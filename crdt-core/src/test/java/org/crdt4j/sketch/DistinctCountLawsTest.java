@@ -10,12 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.testkit.History;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
 /** The laws of {@link DistinctCount}: the estimate of a plain UltraLogLog with all visible elements, or their number if there are few. */
+@Tag("laws")
 public final class DistinctCountLawsTest {
 
     private static final int PRECISION = 4;

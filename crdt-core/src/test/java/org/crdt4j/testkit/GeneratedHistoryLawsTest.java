@@ -10,6 +10,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.CounterMapLawsTest;
 import org.crdt4j.counter.GrowOnlyCounterLawsTest;
@@ -59,6 +60,7 @@ import org.crdt4j.testkit.CopyAction.Verb;
  * these lists, and shrinks one that fails.
  */
 @PropertyDefaults(edgeCases = EdgeCasesMode.NONE)
+@Tag("laws")
 final class GeneratedHistoryLawsTest {
     @Provide
     Arbitrary<List<CopyAction>> histories() {

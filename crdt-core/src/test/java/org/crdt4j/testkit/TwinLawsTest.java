@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The law of twins for all built-in types: with the default upkeep, and with forgetting within and beyond its time. */
+@Tag("thresholds")
 final class TwinLawsTest {
 
     private static final Duration WEEK = Duration.ofDays(7);

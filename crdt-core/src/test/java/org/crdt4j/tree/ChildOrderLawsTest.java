@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
@@ -27,6 +28,7 @@ import org.crdt4j.op.OpReplica;
  * <p>The second law has a limit while there are no positions: if two users each remove one of two neighbours, nothing has the order of these, and a
  * third user may rely on it. So the nodes that the third user has put after these two may be swapped. {@link OutlineTest} has that case.
  */
+@Tag("laws")
 final class ChildOrderLawsTest {
 
     private static final class User {

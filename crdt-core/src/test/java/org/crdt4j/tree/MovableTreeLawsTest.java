@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.crdt4j.tree.TreeChange.Moved;
 import org.crdt4j.tree.TreeChange.Renamed;
 import org.crdt4j.tree.TreeFlavour.Ours;
@@ -24,6 +25,7 @@ import org.crdt4j.tree.TreeSimulation.Site;
 
 /** The laws of {@link MovableTree}: regardless of the order of arrival, the tree is the same as that of {@link Replay}. With an odd seed, half of
  * the operations are those of an outliner. */
+@Tag("laws")
 final class MovableTreeLawsTest {
 
     private static TreeSimulation<Ours> simulation(long seed, boolean isCausal) {

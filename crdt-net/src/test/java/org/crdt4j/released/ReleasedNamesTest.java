@@ -15,9 +15,11 @@ import jdk.jfr.EventType;
 import org.crdt4j.net.metrics.CrdtMetrics;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Dashboards and alerts refer to meters and flight recorder events by name, so the names of the last release must not change. New ones may be added. */
+@Tag("thresholds")
 final class ReleasedNamesTest {
 
     @Test

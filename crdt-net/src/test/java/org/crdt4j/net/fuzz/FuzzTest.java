@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -103,6 +104,7 @@ final class FuzzTest {
     @ParameterizedTest
     @EnumSource(Target.class)
     @EnabledIfSystemProperty(named = "crdt4j.fuzzSeconds", matches = "[1-9]\\d*")
+    @Tag("fuzz")
     void whateverLeadsToNewCode_isTakenOrRefused(Target target) throws IOException, InterruptedException {
         Path inputs = Files.createDirectories(PLACE.resolve(target.name().toLowerCase(Locale.ROOT)));
         List<byte[]> seeds = target.seeds();

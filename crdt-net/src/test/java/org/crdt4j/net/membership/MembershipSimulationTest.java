@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Many memberships at once. A failure names the seed, which reproduces the run. */
+@Tag("simulation")
 final class MembershipSimulationTest {
 
     @Test

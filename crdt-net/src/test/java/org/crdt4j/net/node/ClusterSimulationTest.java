@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs clusters of real nodes through random schedules with all {@link Faults}. Replay one schedule with {@code
  * -Dtest=ClusterSimulationTest -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale}.
  */
+@Tag("simulation")
+@Tag("scale-4")
 final class ClusterSimulationTest {
 
     private static final long[] SEEDS = Scale.seeds(4, 250);
@@ -98,6 +100,7 @@ final class ClusterSimulationTest {
             mode = EnumSource.Mode.EXCLUDE,
             names = {"SENT_APART", "RETIRED_COUNTED_TWICE", "RETIRED_TOO_EARLY", "WAITING_TAKEN_FOR_DONE"})
     @Tag("long")
+    @Tag("fixed-seeds")
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
         // Few schedules reveal these two, so the search starts near the first one that does.
         long first = broken == BrokenRules.NO_FLOOR ? 1_140 : broken == BrokenRules.FLOOR_NOT_INHERITED ? 200 : 0;

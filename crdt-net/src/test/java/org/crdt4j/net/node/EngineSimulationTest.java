@@ -15,11 +15,13 @@ import org.crdt4j.house.Scale;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.replica.Reaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The protocols of a node on virtual time. A failure names the seed, which reproduces the run. */
+@Tag("simulation")
 final class EngineSimulationTest {
 
     private static SimulatedCluster<FakeReplica> cluster(long seed) {

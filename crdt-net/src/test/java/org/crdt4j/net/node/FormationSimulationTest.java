@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a cluster forms and stays whole, and what its nodes log if it does not, on virtual time. A failure names the seed. */
 @Tag("slow")
+@Tag("simulation")
 final class FormationSimulationTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes that start at the same moment, with a load balancer as their only seed, on virtual time. A failure names the seed. */
 @Tag("slow")
+@Tag("simulation")
 final class JointStartSimulationTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

@@ -10,11 +10,13 @@ import java.util.List;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.reason.RejectReason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How whole nodes find each other and detect failures, on virtual time. A failure names the seed. */
+@Tag("simulation")
 final class MembersSimulationTest {
 
     private static SimulatedCluster<FakeReplica> cluster(long seed) {

@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the laws of {@link StopSchedule}. Replay one schedule with {@code -Dcrdt4j.seed=SEED}; run more with {@code -Dcrdt4j.scale}. */
 @Tag("slow")
+@Tag("simulation")
+@Tag("scale-10")
 final class OrderlyStopSimulationTest {
 
     @ParameterizedTest

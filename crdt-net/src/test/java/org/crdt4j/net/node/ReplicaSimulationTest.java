@@ -12,11 +12,13 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real replicas and protocols on virtual time: loss, delay, partitions, new nodes. A failure names the seed. */
+@Tag("simulation")
 final class ReplicaSimulationTest {
     private static final long[] SEEDS = Scale.seeds(1, 15);
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("slow")
 @Timeout(value = 3600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("scale-10")
 final class ShopClusterTest {
     private static final int WEEK = 7;
 

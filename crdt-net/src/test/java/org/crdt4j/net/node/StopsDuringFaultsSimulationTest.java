@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * at the nodes that run, unless a node that had it was killed or has reported remaining changes. Replay with {@code -Dcrdt4j.seed=SEED}.
  */
 @Tag("slow")
+@Tag("simulation")
 final class StopsDuringFaultsSimulationTest {
 
     @Test

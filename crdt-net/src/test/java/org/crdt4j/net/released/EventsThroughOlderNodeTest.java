@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A released node needs no classes for late events. It stores their objects, and passes them between nodes that never meet. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
+@Tag("thresholds")
 final class EventsThroughOlderNodeTest {
 
     private final AtomicReference<Instant> now = new AtomicReference<>(FourSystems.START);

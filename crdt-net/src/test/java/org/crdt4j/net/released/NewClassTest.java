@@ -22,6 +22,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
 import org.crdt4j.replica.Storage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * application for a while.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("thresholds")
 final class NewClassTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Codec OLD = Codec.builder().build();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node of the last release counts for confirmed writes and reads. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
+@Tag("thresholds")
 final class OlderPeerConfirmsTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node dials its only seed again at intervals. That does not replace its link to a seed of the last release. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
+@Tag("thresholds")
 final class OlderSeedTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Upgrades a cluster of a released version to the current one, node by node, with the same directories and without interruption. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
+@Tag("thresholds")
 final class RollingUpgradeTest {
     private static final List<String> NAMES = List.of("dublin", "madrid", "oslo");
 

@@ -263,6 +263,7 @@ final class DurableStorageTest {
 
     @Test
     @Tag("slow")
+    @Tag("scale-10")
     void wrongBit_isNamedOrEndsTheJournal_neverMore() throws IOException {
         Path killed = killedAfter(4);
         Path journal = file(killed, "journal");
@@ -288,6 +289,7 @@ final class DurableStorageTest {
     }
 
     @Test
+    @Tag("scale-10")
     void wrongBitInTheSnapshot_isNamed() throws IOException {
         Path killed;
         try (Replica replica = open()) {

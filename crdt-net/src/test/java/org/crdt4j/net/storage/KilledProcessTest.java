@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dcrdt4j.scale=40} kills it more often, {@code -Dcrdt4j.seed} repeats the points.
  */
 @Tag("slow")
+@Tag("scale-20")
 final class KilledProcessTest {
 
     /* 200 of each in the profile "thorough" */

@@ -131,6 +131,7 @@ final class LongSnapshotTest {
     /** With the objects of a replica; takes three gigabytes of memory, and twice as much on the disk. */
     @Test
     @EnabledIfSystemProperty(named = "crdt4j.scale", matches = "\\d\\d+")
+    @Tag("scale-10")
     void replicaWithMoreThanTwoGibibytes_isOpenedFromItsSnapshot() throws IOException {
         int values = 2_200;
         byte[] value = new byte[1_000_000];

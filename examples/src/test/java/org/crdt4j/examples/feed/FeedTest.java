@@ -78,6 +78,7 @@ class FeedTest {
 
     @Test
     @Tag("long")
+    @Tag("scale-10")
     void recordedPosts_equalTheTruthOnEveryServer() throws Exception {
         PostFile.Posts all = FeedCommand.recorded();
         // Four servers receive the same posts with a fifth of the messages that one server per group needs.

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("faults")
 final class HostsTest {
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
 

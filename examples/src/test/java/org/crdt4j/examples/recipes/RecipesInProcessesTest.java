@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs all six recipes on three real processes with default timers, through a kill and a rolling deployment. */
 @Tag("long")
+@Tag("scale-3")
 final class RecipesInProcessesTest {
 
     private static final Duration WAIT = Duration.ofMinutes(3);

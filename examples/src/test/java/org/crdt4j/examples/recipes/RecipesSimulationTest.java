@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each recipe for a simulated day under faults, with and without a storage, and then under clocks that jump. The seed also chooses its durations. */
+@Tag("simulation")
+@Tag("scale-3")
 final class RecipesSimulationTest {
 
     private static final List<Integer> LONGEST_STEPS = List.of(480, 120, 1200, 30); // seconds

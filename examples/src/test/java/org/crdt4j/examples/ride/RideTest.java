@@ -107,6 +107,7 @@ class RideTest {
 
     @Test
     @EnabledIfSystemProperty(named = "crdt4j.scale", matches = "\\d\\d+", disabledReason = "takes 15 s")
+    @Tag("scale-10")
     void recordedPositions_equalTheTruthAtEveryCentre() throws Exception {
         positionsEqualTheTruth(vehicle -> true, 260);
     }

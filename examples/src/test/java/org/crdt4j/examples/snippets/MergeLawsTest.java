@@ -14,6 +14,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.Crdt;
@@ -28,6 +29,7 @@ import org.crdt4j.set.AddWinsSet;
  * <p>jqwik generates a list of operations for three copies. If a law fails, it shrinks the list to a short one that still fails, and
  * prints that with the seed. To see it, make {@link #merged} return {@code left}.
  */
+@Tag("thresholds")
 final class MergeLawsTest {
 
     enum Action {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("long")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it ends the processes by POSIX signals")
 @Timeout(value = 12, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("scale-10")
 final class DeploymentTest {
     private static final int PODS = 3;
     private static final int ROUNDS = 3 * PODS;

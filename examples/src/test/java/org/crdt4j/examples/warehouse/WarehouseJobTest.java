@@ -75,6 +75,7 @@ class WarehouseJobTest {
 
     @Test
     @EnabledIfSystemProperty(named = "crdt4j.scale", matches = "\\d\\d+", disabledReason = "takes 20 s")
+    @Tag("scale-10")
     void wholeSampleWithTheLinkCut_equalsTheTruthOnEveryReplica() throws Exception {
         demoEqualsTheTruth(GroundTruth.WHOLE, List.of(3_051, 6_577, 3_051, 953), 982);
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 @Tag("slow")
+@Tag("thresholds")
 final class PostgresLawsTest {
     private final Fixtures fixtures = new Fixtures();
 

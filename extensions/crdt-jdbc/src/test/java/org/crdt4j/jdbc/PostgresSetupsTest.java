@@ -148,7 +148,8 @@ final class PostgresSetupsTest {
     }
 
     /** Needs 2 GiB of heap. */
-    @Tag("thorough")
+    @Tag("long")
+    @Tag("scale-4")
     @Test
     void snapshotThatIsTooLargeForOneRow_isRead() throws FencedException {
         Store store = fixtures.direct(url);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("thresholds")
 final class SqliteLawsTest {
     private final Fixtures fixtures = new Fixtures();
 

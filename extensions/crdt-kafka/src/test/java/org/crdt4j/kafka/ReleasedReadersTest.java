@@ -27,7 +27,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Readers of the last release and of today's version count one topic in one group, through a rolling update, a failover of a broker, and a rollback. */
 @Isolated
-@Tag("thorough")
+@Tag("long")
+@Tag("faults")
 final class ReleasedReadersTest {
 
     private static final int PARTITIONS = 6;

@@ -42,7 +42,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  * three brokers takes long, so all steps share them.
  */
 @Isolated
-@Tag("thorough")
+@Tag("long")
+@Tag("faults")
 @DisabledOnOs(OS.WINDOWS)
 final class SilentBrokerTest {
 

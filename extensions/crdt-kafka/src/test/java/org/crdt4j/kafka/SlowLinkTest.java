@@ -32,7 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The links take their real time, because the default timeouts are what is tested. The tests mostly wait, and run side by side. */
-@Tag("thorough")
+@Tag("long")
+@Tag("faults")
 @Timeout(600)
 final class SlowLinkTest {
 

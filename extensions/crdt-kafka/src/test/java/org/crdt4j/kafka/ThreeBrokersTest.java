@@ -23,7 +23,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Replication and killed brokers. Starting three takes long, so all steps share them. */
 @Isolated
-@Tag("thorough")
+@Tag("long")
+@Tag("faults")
 final class ThreeBrokersTest {
 
     private BrokerProcesses brokers;

@@ -38,7 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A server with the default limits in a process with {@code -Xmx256m}, which ends if its heap is ever full. */
-@Tag("thorough")
+@Tag("long")
+@Tag("scale-4")
 @Timeout(900)
 final class SmallHeapTest {
 

@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.register.MaxRegister;
 import org.crdt4j.replica.ReplicaObjects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The law finds costs that grow, and accepts amortised ones. A register stands for an object whose size is its value. */
+@Tag("thresholds")
 class CostLawsTest {
 
     /* keeps the compiler from removing an allocation */

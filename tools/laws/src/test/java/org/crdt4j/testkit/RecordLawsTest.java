@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The laws find each kind of fault in a model, and show a small example of it. */
+@Tag("thresholds")
 final class RecordLawsTest {
 
     private static LawViolation violationOf(RecordLaws laws) {

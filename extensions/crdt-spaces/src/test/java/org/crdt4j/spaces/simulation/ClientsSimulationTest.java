@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * an upload rule, {@code initialize}, {@code timeToLive} and {@code forgetAfter}.
  */
 @Tag("slow")
+@Tag("simulation")
 final class ClientsSimulationTest {
 
     private static final int STEPS = 120;

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Test;
  * <p>Each edit writes a number of its own, so it can be found at the server and in work that was set aside.
  */
 @Tag("long")
+@Tag("simulation")
+@Tag("scale-10")
 final class OutcomesSimulationTest {
 
     private static final Path TRACES = Path.of("target", "simulation");

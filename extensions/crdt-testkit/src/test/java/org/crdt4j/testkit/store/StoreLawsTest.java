@@ -11,8 +11,10 @@ import java.lang.reflect.Proxy;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.testkit.LawViolation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("thresholds")
 final class StoreLawsTest {
 
     @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.testing.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Revokes access while signals and pushes are lost, servers are cut off or restart, and requests expire. When the servers are connected again,
  * no revoked page reads or stores anything. The seed decides the steps and the faults, and the servers have their real threads.
  */
+@Tag("simulation")
 final class RevocationSimulationTest {
 
     private static final List<String> DOCUMENTS = List.of("notes", "plans", "budget");

@@ -50,6 +50,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @EnabledIf(value = "org.crdt4j.jdbc.testing.PostgresCluster#isInstalled", disabledReason = PostgresCluster.MISSING)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(300)
+@Tag("virtual")
 final class JpaShopTest {
 
     private static final int CLIENTS = 50;
