@@ -210,10 +210,7 @@
       <id>full</id>
       <modules>
         <module>checks</module>
-        <module>checks/schedules</module>
         <module>checks/spring-boot-3</module>
-        <module>checks/spring-jpa</module>
-        <module>checks/spring-modes</module>
         <module>checks/spring-modes-3</module>
       </modules>
     </profile>
@@ -222,8 +219,6 @@
       <modules>
         <module>checks</module>
         <module>checks/spring-boot-3</module>
-        <module>checks/spring-jpa</module>
-        <module>checks/spring-modes</module>
         <module>checks/spring-modes-3</module>
       </modules>
       <properties>
@@ -241,20 +236,6 @@
       <id>android</id>
       <modules>
         <module>checks/android</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- Faults of PostgreSQL with default settings, which take minutes of real time. -->
-      <id>defaults</id>
-      <modules>
-        <module>checks/defaults</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- Processes that lose their heap for a moment, which take minutes of real time. -->
-      <id>shortages</id>
-      <modules>
-        <module>checks/shortages</module>
       </modules>
     </profile>
   </profiles>

@@ -15,9 +15,14 @@
   <description>Lists the modules that the gate builds, and that a plain build leaves out. Not published.</description>
 
   <modules>
+    <module>defaults</module>
     <module>portability</module>
     <module>processes</module>
     <module>released</module>
+    <module>schedules</module>
+    <module>shortages</module>
+    <module>spring-jpa</module>
+    <module>spring-modes</module>
     <module>../benchmarks</module>
   </modules>
 

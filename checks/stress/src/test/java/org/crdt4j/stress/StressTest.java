@@ -9,14 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Lets jcstress bring two threads to one replica again and again, and fails if anything comes of it that the classes of this module do
  * not allow. The reports are in {@code target/jcstress}.
  */
-@Tag("scale-4")
 final class StressTest {
 
     private static final int MILLIS = Integer.getInteger("crdt4j.stressMillis", 500);

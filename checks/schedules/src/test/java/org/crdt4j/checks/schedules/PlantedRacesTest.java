@@ -15,11 +15,13 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.crdt4j.checks.schedules.control.Explorer;
 import org.crdt4j.checks.schedules.control.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The scenarios find each of some races that are planted in a copy of one source file. */
+@Tag("long")
 class PlantedRacesTest {
 
     private static final int MAX_PLANS = 200;

@@ -11,10 +11,12 @@ import org.crdt4j.checks.schedules.control.Explorer;
 import org.crdt4j.checks.schedules.control.Scenario;
 import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Each scenario has the right results under each schedule, and only reviewed races. {@code -Dschedules=node,await} selects scenarios. */
+@Tag("long")
 class SchedulesTest {
 
     /** Returns the simple name of the class that lists the scenarios. */

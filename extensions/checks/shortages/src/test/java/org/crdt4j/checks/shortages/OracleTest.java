@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The comparison with the ledger finds each kind of wrong data. */
+@Tag("long")
 class OracleTest {
 
     private static final Set<String> WRITTEN = Set.of("a-0", "a-1", "a-2");

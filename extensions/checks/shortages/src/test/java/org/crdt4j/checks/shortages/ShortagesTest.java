@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
  *   <li>{@code jars}: a folder with the jars of a release, on which the children then run
  * </ul>
  */
+@Tag("long")
 class ShortagesTest {
 
     // Surefire redirects System.err to a file, but passes on the error stream of the process.
