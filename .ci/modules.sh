@@ -64,8 +64,10 @@ run_tests() {
         install_servers
         touch "$scratch/servers"
     fi
-    local started=$scratch/tests-began
-    touch "$started"
+    # A part can have several runs. Each has its own reports, and only those count here.
+    runs=$((${runs:-0} + 1))
+    local current=$current-$runs
+    local reports="./$1/target/surefire-reports/TEST-*-$current.xml"
     if ! maven "${command[@]}" ${2:+"-Dgroups=$2"} test; then
         touch "$failures"
         while read -r test; do
