@@ -151,7 +151,7 @@ final class JpaShopTest {
         }
     }
 
-    /** The stage "virtual" of .ci/long sets the property. */
+    /** The stage "variants" of .ci/long sets the property. */
     @Test
     void requests_runOnVirtualThreads_ifThatIsEnabled() {
         String thread = send(first, "GET", "/thread", "");
