@@ -21,8 +21,10 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.Transaction;
 import org.crdt4j.spaces.access.AccessLog;
 import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.initial.Initializer;
 import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
@@ -87,6 +89,17 @@ public final class Seats {
     public Seat take(String space) {
         host.checkMayWait("serving a space");
         return new Seat(host, host.acquire(Store.checkSpace(space)));
+    }
+
+    /** {@return how often a space was deleted, as far as is known here} This reads the store only if the space is not loaded. */
+    public int generation(String space) {
+        return loadedSpaces.use(space, loaded -> loaded.generation().number());
+    }
+
+    /** Like {@link Space#initialize}, but stores nothing once the seat is over, so that a deleted space does not get the content. */
+    public void initialize(Seat seat, Consumer<? super Transaction> content) {
+        boolean _ = new Initializer(host.settings(), loadedSpaces)
+                .initialize(seat.loaded.name(), seat.loaded::equals, content);
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Transaction;
@@ -21,6 +22,11 @@ public record Initializer(Settings settings, LoadedSpaces spaces) {
 
     /** Returns whether the space has got events. */
     public boolean initialize(String space, Consumer<? super Transaction> content) {
+        return initialize(space, _ -> true, content);
+    }
+
+    /** Does the same, but stores nothing if the space has been replaced by a copy for which the content is not meant. */
+    public boolean initialize(String space, Predicate<LoadedSpace> isMeant, Consumer<? super Transaction> content) {
         Caller.checkOutside("initialize");
         List<Event> events = spaces.use(
                 space,
@@ -31,7 +37,7 @@ public record Initializer(Settings settings, LoadedSpaces spaces) {
             return false;
         }
         spaces.reader.refresh(space); // another process may have written the objects a moment ago
-        return spaces.use(space, loaded -> add(loaded, claimed(loaded, events)));
+        return spaces.use(space, loaded -> isMeant.test(loaded) && add(loaded, claimed(loaded, events)));
     }
 
     /* If other content has the claim and no message, the log or the upload of a client brings that content. */

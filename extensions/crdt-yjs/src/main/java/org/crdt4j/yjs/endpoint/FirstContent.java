@@ -18,6 +18,7 @@ import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.yjs.DeletedDocumentException;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.deletion.DeletionRecord.Generation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,16 +40,19 @@ final class FirstContent {
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final BiConsumer<? super String, ? super YDocument> hook;
     private final Rooms rooms;
+    private final Seats seats;
     private final Executor threads;
     private final FirstContentMarks marks;
 
     FirstContent(
             BiConsumer<? super String, ? super YDocument> hook,
             Rooms rooms,
+            Seats seats,
             Executor threads,
             FirstContentMarks marks) {
         this.hook = hook;
         this.rooms = rooms;
+        this.seats = seats;
         this.threads = threads;
         this.marks = marks;
     }
@@ -68,48 +72,69 @@ final class FirstContent {
     /**
      * Gives a document its content on the calling thread, before an edit of Java code. What the hook throws reaches that code.
      *
-     * @return false if there is no content, or if the hook itself is editing the document
+     * @return false if the present document stays unwritten, because there is no content or the hook itself is editing the document
      */
     boolean fill(String name, Space space) {
-        long generation = ReplicatedYDocument.of(space, SpaceBackend.OBJECT).generation();
-        Draft content = calls.contains(new Call(Thread.currentThread(), name)) ? null : askTheApplication(name);
-        if (content != null) {
-            store(space, generation, content);
+        if (calls.contains(new Call(Thread.currentThread(), name))) {
+            return false;
         }
-        return content != null;
+        Generation asked = generationOf(space);
+        Draft content = askTheApplication(name);
+        return content == null ? !generationOf(space).equals(asked) : store(space, asked, content);
     }
 
-    /* The generation is that of the document when the application was asked. */
-    private void store(Space space, long generation, Draft content) {
-        int generationOfSpace = marks.add(space.name(), content.mark);
-        if (generation == 0) {
-            space.initialize(
-                    tx -> ReplicatedYDocument.of(tx, SpaceBackend.OBJECT).apply(content.update));
-            return;
-        }
-        try {
-            storeAfterDeletion(space, generationOfSpace, generation, content);
+    private Generation generationOf(Space space) {
+        return new Generation(
+                seats.generation(space.name()),
+                ReplicatedYDocument.of(space, SpaceBackend.OBJECT).generation());
+    }
+
+    /**
+     * Stores a draft, unless the document has other content or was deleted since the application was asked.
+     *
+     * @return false if the document is still the same and unwritten, as it is if all edits of the draft wait for missing ones
+     */
+    private boolean store(Space space, Generation asked, Draft content) {
+        try (Seats.Seat seat = seats.take(space.name())) {
+            if (lacksContent(seat, asked)) {
+                marks.add(space.name(), asked.ofSpace(), content.mark);
+                if (asked.ofDocument() == 0) {
+                    seats.initialize(
+                            seat,
+                            tx -> ReplicatedYDocument.of(tx, SpaceBackend.OBJECT)
+                                    .apply(content.update));
+                } else {
+                    storeAfterDeletion(space, seat, asked, content);
+                }
+            }
+            return !lacksContent(seat, asked);
         } catch (DeletedDocumentException again) {
-            // The next generation asks for its own content.
+            return true; // the next generation asks for its own content
         }
     }
 
-    private void storeAfterDeletion(Space space, int generationOfSpace, long generation, Draft content) {
-        space.refresh(); // another process may have written the document a moment ago
+    private static boolean lacksContent(Seats.Seat seat, Generation generation) {
+        ReplicatedYDocument document = ReplicatedYDocument.of(seat.replica(), SpaceBackend.OBJECT);
+        return !seat.isOver()
+                && seat.generation() == generation.ofSpace()
+                && document.read(content -> isUnwritten(content) && document.generation() == generation.ofDocument());
+    }
+
+    private void storeAfterDeletion(Space space, Seats.Seat seat, Generation asked, Draft content) {
         ReplicatedYDocument document =
                 ReplicatedYDocument.of(space, SpaceBackend.OBJECT).untilDeleted();
-        if (document.generation() != generation || !document.read(FirstContent::isUnwritten)) {
-            return;
-        }
-        DraftClaim claim = marks.claimOf(space.name(), generation);
-        Optional<byte[]> winner = claim.offer(generationOfSpace, content.update);
+        seat.awaitConfirmation(); // a claim must not outlast a deletion that is lost
+        DraftClaim claim = marks.claimOf(space.name(), asked);
+        Optional<byte[]> winner = claim.offer(content.update, () -> {
+            seat.refresh();
+            return lacksContent(seat, asked);
+        });
         if (winner.isEmpty()) {
-            space.refresh();
             return;
         }
         byte[] update = winner.orElseThrow();
         var _ = space.confirm(() -> document.apply(update))
-                .thenRunAsync(() -> claim.stored(generationOfSpace, update), threads)
+                .thenRunAsync(() -> claim.stored(update), threads)
                 .exceptionally(failure -> {
                     YSession.LOGGER.log(Level.DEBUG, "the draft of '" + space.name() + "' stays in its mark", failure);
                     return null;
@@ -145,7 +170,7 @@ final class FirstContent {
         private final Space space;
         private final Seats.Seat seat;
         private final ReplicatedYDocument document;
-        private final long generation;
+        private final Generation generation;
         private final AtomicBoolean isRunning = new AtomicBoolean();
         private final AtomicLong openings = new AtomicLong(1);
         private volatile boolean isWritten;
@@ -160,7 +185,7 @@ final class FirstContent {
             this.space = space;
             this.seat = seat;
             this.document = ReplicatedYDocument.of(seat.replica(), SpaceBackend.OBJECT);
-            this.generation = document.generation();
+            this.generation = new Generation(seat.generation(), document.generation());
         }
 
         /** Returns whether the document has its content, or gets none until it is opened again. */
@@ -177,7 +202,9 @@ final class FirstContent {
         }
 
         private boolean noticeContent() {
-            if (!isWritten && (document.generation() != generation || !document.read(FirstContent::isUnwritten))) {
+            if (!isWritten
+                    && (document.generation() != generation.ofDocument()
+                            || !document.read(FirstContent::isUnwritten))) {
                 isWritten = true;
             }
             return isWritten;
@@ -212,9 +239,12 @@ final class FirstContent {
             long asked = openings.get();
             try {
                 Draft content = askTheApplication(name);
-                if (!seat.isOver()) { // a late answer must not bring back a document that was deleted meanwhile
+                if (content != null && !seat.isOver()) {
+                    boolean _ = store(space, generation, content);
+                }
+                if (!seat.isOver()) { // otherwise the room ends, and must not synchronise a browser with an empty
+                    // document
                     if (content != null) {
-                        store(space, generation, content);
                         isWritten = true;
                     }
                     answered = asked;

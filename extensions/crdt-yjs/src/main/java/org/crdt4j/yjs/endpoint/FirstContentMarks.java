@@ -2,11 +2,10 @@
 package org.crdt4j.yjs.endpoint;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.crdt4j.spaces.Spaces;
-import org.crdt4j.spaces.store.Store;
 import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.deletion.DeletionRecord.Generation;
 import org.crdt4j.yjs.wire.Sha256;
 import org.jspecify.annotations.Nullable;
 
@@ -32,20 +31,16 @@ final class FirstContentMarks {
         return PREFIX + Sha256.hexOf(document.appliedEdits());
     }
 
-    /** Writes the mark of a draft, and returns the generation of the space. Call it before the draft is stored. */
+    /** Writes the mark of a draft, unless the space has another generation by now. Call it before the draft is stored. */
     @SuppressWarnings("NullAway") // does not see the annotation of the values in the class file of the interface
-    int add(String space, String name) {
-        Store store = spaces.store();
+    void add(String space, int generation, String name) {
         Map<String, byte @Nullable []> mark = new HashMap<>();
         mark.put(name, new byte[] {1});
-        int generation =
-                store.heads(List.of(space)).getOrDefault(space, Store.Head.NONE).generation();
-        store.mark(space, generation, name, null, mark);
-        return generation;
+        spaces.store().mark(space, generation, name, null, mark);
     }
 
-    DraftClaim claimOf(String space, long generationOfDocument) {
-        return new DraftClaim(spaces.store(), space, generationOfDocument);
+    DraftClaim claimOf(String space, Generation generation) {
+        return new DraftClaim(spaces.store(), space, generation);
     }
 
     boolean contains(String space, String name) {

@@ -21,6 +21,7 @@ import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.deletion.DeletionRecord.Generation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -199,8 +200,8 @@ final class HooksTest {
         editors.document("notes").delete();
         YDocument claimed = new YDocument();
         write(claimed, "Claimed");
-        assertTrue(new DraftClaim(processes.store, "doc/notes", 1)
-                .offer(0, claimed.encode())
+        assertTrue(new DraftClaim(processes.store, "doc/notes", new Generation(0, 1))
+                .offer(claimed.encode(), () -> true)
                 .isPresent());
 
         editors.document("notes").update(document -> write(document, "A "));
