@@ -4,11 +4,12 @@ package org.crdt4j.document;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.internal.ValueCopier;
 import org.crdt4j.map.NestingInternals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the {@linkplain DocumentInternals#frozen frozen} versions of one record for a listener, so that each read builds only what differs
+ * Reads the {@linkplain DocumentInternals#frozen frozen} versions of one record for a listener or an index, so that each read builds only what differs
  * from the one before. It shares nothing with the reads of the replica, which a listener that lags behind would otherwise outdate.
  */
 @InternalApi
@@ -50,6 +51,11 @@ public final class VersionReader<R> {
     /** Returns whether all readers may get the record that was read last. */
     public synchronized boolean hasReadImmutable() {
         return !isMutable;
+    }
+
+    /** Returns a record that was read from a document, with a new copy of each mutable part. */
+    public static <R> R copyOf(R record, Class<R> type, Document document) {
+        return type.cast(ValueCopier.copyOf(record, document.declaredChanges().registrations()));
     }
 
     /** Returns whether this holds a large record, which would make the next read much cheaper. */

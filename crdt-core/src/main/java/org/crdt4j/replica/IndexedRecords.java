@@ -5,43 +5,47 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
-import org.crdt4j.internal.Contents;
-import org.crdt4j.internal.SortedTree;
-import org.crdt4j.replica.IndexState.Entry;
+import org.crdt4j.replica.index.IndexEntries;
 
 /**
- * The records that an index had for a key at one moment. Immutable and thread-safe. Its size, its IDs and its parts cost no reading of records.
+ * The records that an {@linkplain TableIndex index} had for a key at one moment. Immutable and thread-safe. Its size, its IDs and its parts
+ * cost no reading of records. If a record has a mutable part, each {@link #get} builds its own instance, so a reader cannot change the index.
+ *
+ * <p>The list keeps all records of its key in the heap, as they were at that moment, and so does a {@link #subList}. It is not serializable.
+ * To store a page, for example in a session, copy it with {@link List#copyOf}.
  *
  * @param <I> the IDs
  * @param <R> the records
- * @since 3.1.0
+ * @since 4.0.0
  */
 public final class IndexedRecords<I, R> extends AbstractList<R> implements RandomAccess {
 
-    private final SortedTree<Entry<I, R>, Entry<I, R>> entries;
+    private final IndexEntries<I, R> entries;
     private final Class<R> type;
     private final int start;
     private final int size;
 
-    IndexedRecords(SortedTree<Entry<I, R>, Entry<I, R>> entries, Class<R> type) {
+    IndexedRecords(IndexEntries<I, R> entries, Class<R> type) {
         this(entries, type, 0, entries.size());
     }
 
-    private IndexedRecords(SortedTree<Entry<I, R>, Entry<I, R>> entries, Class<R> type, int start, int size) {
+    private IndexedRecords(IndexEntries<I, R> entries, Class<R> type, int start, int size) {
         this.entries = entries;
         this.type = type;
         this.start = start;
         this.size = size;
     }
 
+    /** {@return the number of records} */
     @Override
     public int size() {
         return size;
     }
 
+    /** {@return the record at a position} */
     @Override
     public R get(int index) {
-        return entry(index).version().find(type).orElseThrow();
+        return entries.recordAt(start + Objects.checkIndex(index, size), type);
     }
 
     /** {@return the IDs of the records, in the same order} */
@@ -49,25 +53,11 @@ public final class IndexedRecords<I, R> extends AbstractList<R> implements Rando
         return new Ids();
     }
 
+    /** {@return the records from one position up to another, which is left out} This takes constant time. */
     @Override
     public IndexedRecords<I, R> subList(int from, int to) {
         Objects.checkFromToIndex(from, to, size);
         return new IndexedRecords<>(entries, type, start + from, to - from);
-    }
-
-    Entry<I, R> entry(int index) {
-        return entries.valueAt(start + Objects.checkIndex(index, size));
-    }
-
-    @SuppressWarnings("ReferenceEquality") // an unchanged record keeps its entry
-    boolean showsTheSameAs(IndexedRecords<I, R> other) {
-        boolean isSame = size == other.size;
-        for (int index = 0; isSame && index < size; index++) {
-            isSame = entry(index) == other.entry(index)
-                    || (entry(index).id().equals(other.entry(index).id())
-                            && Contents.areExactlySame(get(index), other.get(index)));
-        }
-        return isSame;
     }
 
     private final class Ids extends AbstractList<I> implements RandomAccess {
@@ -79,7 +69,7 @@ public final class IndexedRecords<I, R> extends AbstractList<R> implements Rando
 
         @Override
         public I get(int index) {
-            return entry(index).id();
+            return entries.idAt(start + Objects.checkIndex(index, size));
         }
     }
 }

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.DocumentInternals;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.internal.SortedTree;
 import org.crdt4j.replica.store.ObjectEntry;
 
 /**
@@ -17,20 +15,26 @@ import org.crdt4j.replica.store.ObjectEntry;
  * @param byName the documents as they were at that moment
  * @param isComplete whether these are all documents of the listener, as at its start and at a replica that takes it over
  */
-public record FrozenDocuments(Map<String, Supplier<Document>> byName, boolean isComplete) {
+public record FrozenDocuments(SortedTree<String, Supplier<Document>> byName, boolean isComplete) {
 
-    static FrozenDocuments all(Stream<ObjectEntry<?, ?, ?>> entries) {
-        Map<String, Supplier<Document>> byName = new HashMap<>();
-        entries.filter(entry -> isDocument(entry) && !entry.isEmpty())
-                .forEach(entry -> byName.put(entry.name(), frozen(entry)));
-        return new FrozenDocuments(byName, true);
+    private static final SortedTree<String, Supplier<Document>> NONE = SortedTree.empty();
+
+    /** Returns all documents of the listener of a table. */
+    @SuppressWarnings("unchecked") // the tree is immutable
+    public static FrozenDocuments ofTable(SortedTree<String, ? extends Supplier<Document>> documents) {
+        return new FrozenDocuments((SortedTree<String, Supplier<Document>>) documents, true);
+    }
+
+    /** Returns all documents of the listener of one record. */
+    static FrozenDocuments ofRecord(ObjectEntry<?, ?, ?> entry) {
+        return new FrozenDocuments(entry.isEmpty() ? NONE : NONE.with(entry.name(), frozen(entry)), true);
     }
 
     static FrozenDocuments changed(ObjectEntry<?, ?, ?> entry) {
-        return new FrozenDocuments(isDocument(entry) ? Map.of(entry.name(), frozen(entry)) : Map.of(), false);
+        return new FrozenDocuments(isDocument(entry) ? NONE.with(entry.name(), frozen(entry)) : NONE, false);
     }
 
-    private static boolean isDocument(ObjectEntry<?, ?, ?> entry) {
+    static boolean isDocument(ObjectEntry<?, ?, ?> entry) {
         return entry.hasType(Document.type().name());
     }
 
@@ -41,7 +45,8 @@ public record FrozenDocuments(Map<String, Supplier<Document>> byName, boolean is
         }
         String name = entry.name();
         return () -> {
-            throw new IncompatibleTypeException("'" + name + "' cannot be read here: unreadable() says why");
+            throw new IncompatibleTypeException(
+                    "'" + name + "' cannot be read here: unreadable() of the replica says why");
         };
     }
 }
