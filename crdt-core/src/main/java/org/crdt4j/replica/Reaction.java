@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,7 @@ public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, Op
             List<Refusal> refusals) {
         this(
                 grew,
-                new Replies(replies, List.copyOf(refusals), seen.orElse(null), waits),
+                new Replies(replies, List.copyOf(refusals), seen.orElse(null), waits, false),
                 lacks,
                 seen.isEmpty()
                         ? OptionalLong.empty()
@@ -125,12 +126,26 @@ public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, Op
         return replies instanceof Replies replying ? Optional.ofNullable(replying.seen) : Optional.empty();
     }
 
+    /** {@return whether the message was a pull, and the replies are nothing but its answer} */
+    @InternalApi
+    public boolean answersPull() {
+        return replies instanceof Replies replying && replying.answersPull;
+    }
+
+    /** {@return the same reaction, for which {@link #answersPull} is true} */
+    @InternalApi
+    public Reaction toPull() {
+        Replies answer = new Replies(replies, refusals(), seen().orElse(null), outcome() == Outcome.WAITING, true);
+        return new Reaction(grew, answer, lacks, unseen);
+    }
+
     /* a record that is part of the API cannot get another component */
     private record Replies(
             Iterator<byte[]> messages,
             List<Refusal> refusals,
             @Nullable Seen seen,
-            boolean waits) implements Iterator<byte[]> {
+            boolean waits,
+            boolean answersPull) implements Iterator<byte[]> {
 
         @Override
         public boolean hasNext() {

@@ -54,7 +54,8 @@ final class DigestReceiver {
         claims.check(pull.version());
         VersionVector theirs = claims.seenBy(pull.version());
         var complete = new Message.Pull(theirs, pull.scan(), pull.beyond(), pull.wantsRows());
-        return compared(introductions.onPull(pull, () -> replies.answer(complete)), theirs);
+        return compared(introductions.onPull(pull, () -> replies.answer(complete)), theirs)
+                .toPull();
     }
 
     private Reaction compared(Reaction reaction, VersionVector theirs) {

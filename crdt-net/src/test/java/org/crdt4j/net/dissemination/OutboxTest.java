@@ -52,6 +52,48 @@ final class OutboxTest {
     }
 
     @Test
+    void repeatedPull_isIgnored_untilThePreviousAnswerHasEnded() {
+        Iterator<byte[]> first = parts();
+        Iterator<byte[]> next = parts();
+        assertTrue(outbox.answerPull(first));
+        assertTrue(outbox.answerPull(parts()), "while it waits");
+        assertEquals(new Item.Answer(first), outbox.poll());
+        assertTrue(outbox.answerPull(parts()), "while a part is sent");
+        outbox.resume(first);
+        assertTrue(outbox.answerPull(parts()), "between two parts");
+        assertEquals(new Item.Answer(first), outbox.poll());
+        assertNull(outbox.poll());
+
+        assertTrue(outbox.answerPull(next));
+        assertEquals(new Item.Answer(next), outbox.poll());
+    }
+
+    @Test
+    void otherReply_goesAheadOfTheAnswerToAPull_andDoesNotEndIt() {
+        Iterator<byte[]> pulled = parts();
+        Iterator<byte[]> reply = parts();
+        outbox.answerPull(pulled);
+        outbox.answer(reply);
+        assertEquals(new Item.Answer(reply), outbox.poll());
+        assertEquals(new Item.Answer(pulled), outbox.poll());
+        outbox.answerPull(parts());
+        assertNull(outbox.poll());
+    }
+
+    @Test
+    void pullThatFindsNoRoom_doesNotBlockTheNextOne() {
+        outbox.answer(parts());
+        outbox.answer(parts());
+        assertFalse(outbox.answerPull(parts()));
+        assertInstanceOf(Item.Digest.class, outbox.poll());
+        assertInstanceOf(Item.Answer.class, outbox.poll());
+
+        Iterator<byte[]> next = parts();
+        assertTrue(outbox.answerPull(next));
+        assertEquals(new Item.Answer(next), outbox.poll());
+    }
+
+    @Test
     void severalDigests_areOne() {
         outbox.digest();
         outbox.digest();

@@ -14,7 +14,7 @@ import org.crdt4j.replica.BrokenRules;
 import org.crdt4j.testing.WrongClocks;
 import org.jspecify.annotations.Nullable;
 
-/** A random schedule for a cluster of 3 to 7 nodes: updates, faults and orderly stops, then a quiet phase in which all guarantees must hold, although the clocks stay wrong. */
+/** A random schedule for a cluster of 3 to 7 nodes: updates, bulk loads, faults and orderly stops, then a quiet phase in which all guarantees must hold, although the clocks stay wrong. */
 final class ClusterSchedule {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -56,6 +56,9 @@ final class ClusterSchedule {
     /** Draws the transactions. A schedule with a broken rule has them only if that rule is about transactions. */
     private final @Nullable SplittableRandom bookings;
 
+    /** Null unless this is one of the few schedules with bulk loads, which take most of the time. */
+    private final @Nullable BulkLoads loads;
+
     private final @Nullable BrokenRules broken;
     private final int[] ports;
     private final boolean knowsAll;
@@ -80,6 +83,13 @@ final class ClusterSchedule {
         cluster.isRoundRobin = isRoundRobin(seed);
         if (random.nextInt(3) == 0) {
             cluster.limits = cluster.limits.withQueues(1 + random.nextInt(4), 1 << 10);
+        }
+        loads = broken == null && seed % 8 == 1
+                ? new BulkLoads(cluster, sites, new SplittableRandom(53 * seed + 23))
+                : null;
+        if (loads != null) { // a load has to overflow the outboxes
+            cluster.limits = cluster.limits.withQueues(
+                    cluster.limits.queuedPushes(), Math.min(cluster.limits.queuedBytes(), 256 << 10));
         }
         ports = new int[3 + random.nextInt(5)];
         knowsAll = random.nextBoolean();
@@ -106,6 +116,9 @@ final class ClusterSchedule {
         int steps = 30 + schedule.random.nextInt(50);
         for (int step = 0; step < steps; step++) {
             schedule.step();
+            if (step == steps / 2) {
+                schedule.loadDuringFaults();
+            }
         }
         schedule.settle();
         return new Story(
@@ -175,6 +188,13 @@ final class ClusterSchedule {
         }
         run(Duration.ofMillis(random.nextInt(random.nextInt(10) == 0 ? 15_000 : 300)));
         observe();
+    }
+
+    private void loadDuringFaults() {
+        if (loads != null) {
+            sites.stream().filter(SimulatedSite::isUp).findFirst().ifPresent(loads::load);
+            observe();
+        }
     }
 
     /* Half of a transaction may show only until the next frame, so that check follows each event of the cluster. */
@@ -258,6 +278,10 @@ final class ClusterSchedule {
             }
             cluster.run(Duration.ofSeconds(2)); // messages that a slow node sent before it stopped may still arrive
         } while (cluster.now < end && !ConvergenceCheck.agree(sites));
+        if (loads != null) {
+            loads.loadAndCheckRows(sites.getLast());
+            loads.conclude(sites);
+        }
         observe();
         checkers.forEach(checker -> checker.conclude(sites));
     }

@@ -236,6 +236,7 @@ final class SimulatedCluster<P extends Participant> {
         nodes.values().forEach(node -> {
             node.side = 0;
             node.slow = false;
+            node.diskBytesPerSecond = 0;
         });
     }
 
@@ -364,6 +365,11 @@ final class SimulatedCluster<P extends Participant> {
         long arrival = now + delay(from.node, to.node);
         for (long wait = RESEND_NANOS; chance(resent); wait *= 2) {
             arrival += wait;
+        }
+        if (kind != null && to.node.diskBytesPerSecond > 0) {
+            arrival = Math.max(arrival, to.node.diskBusyUntil)
+                    + frame.length * 1_000_000_000L / to.node.diskBytesPerSecond;
+            to.node.diskBusyUntil = arrival;
         }
         if (mayOvertake && chance(faults.reorder())) {
             arrival += 10 * delay(from.node, to.node);

@@ -41,6 +41,12 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     /** The rate of each of its connections, in each direction; 0 for no limit. */
     int bytesPerSecond;
 
+    /** How fast its disk stores the data that peers send, on all links together; 0 for no limit. Later frames wait behind that data. */
+    int diskBytesPerSecond;
+
+    /** When its disk has stored the data that is on its way. */
+    long diskBusyUntil;
+
     /** The private network that it is in, from outside of which it cannot be dialed; 0 for none. */
     int privateNetwork;
 

@@ -374,8 +374,8 @@ final class SimulatedSite {
         return replica().version().get(id);
     }
 
-    /* Returns whether the update completed. */
-    private boolean attempt(Runnable update) {
+    /** Makes an update during which the power may fail, and returns whether it has completed. */
+    boolean attempt(Runnable update) {
         try {
             update.run();
             return true;
