@@ -11,6 +11,7 @@
  *   <li>{@code RefusedHere} tells writers which of their events were refused; at the writer, {@code RefusedByPeers} tells the application.
  *   <li>{@code Waiters} has the threads and futures that wait for a version or a token.
  *   <li>{@code ExchangeFile} is the format of exported messages, and an {@code Import} checks that a file has brought all that it claims.
+ *   <li>{@code Backups} keeps an export from replacing a file with changes that it lacks.
  * </ul>
  *
  * <p>Invariants:

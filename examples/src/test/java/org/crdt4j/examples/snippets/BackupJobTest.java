@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.crdt4j.codec.Codec;
@@ -36,6 +37,8 @@ final class BackupJobTest {
     private final GossipNode first = GossipNode.builder(eu).start();
     private final GossipNode second =
             GossipNode.builder(us).seeds(first.address().toString()).start();
+
+    private LocalDate today = LocalDate.of(2026, 3, 2);
 
     @TempDir
     Path folder;
@@ -79,6 +82,26 @@ final class BackupJobTest {
         assertEquals(Set.of(new Order("o-1"), new Order("o-2")), restored());
     }
 
+    @Test
+    void clusterThatHasLostItsData_replacesNoBackup_andGetsAFileOfItsOwnOnTheNextDay() throws Exception {
+        order(eu, "o-1");
+        runJob(Replica.builder("backup"), LONG);
+        try (Replica empty = shop("eu");
+                GossipNode node = GossipNode.builder(empty).start()) {
+            order(empty, "o-2");
+            String seed = node.address().toString();
+            try (Replica job = Replica.builder("backup").open()) {
+                assertThrows(IllegalStateException.class, () -> backUp(job, seed, 1, folder, today, LONG));
+            }
+            try (Replica job = Replica.builder("backup").open()) {
+                backUp(job, seed, 1, folder, today.plusDays(1), LONG);
+            }
+        }
+        assertEquals(Set.of(new Order("o-1")), restored());
+        today = today.plusDays(1);
+        assertEquals(Set.of(new Order("o-2")), restored());
+    }
+
     private void assertFails(ReplicaBuilder job) throws Exception {
         byte[] before = Files.readAllBytes(backup());
         CompletionException failure = assertThrows(CompletionException.class, () -> runJob(job, SHORT));
@@ -88,18 +111,18 @@ final class BackupJobTest {
 
     private void runJob(ReplicaBuilder job, Duration timeout) throws InterruptedException {
         try (Replica replica = job.open()) {
-            backUp(replica, first.address().toString(), 2, backup(), timeout);
+            backUp(replica, first.address().toString(), 2, folder, today, timeout);
         }
     }
 
-    private static void backUp(Replica replica, String seed, int nodes, Path backup, Duration timeout)
+    private static void backUp(Replica replica, String seed, int nodes, Path folder, LocalDate today, Duration timeout)
             throws InterruptedException {
         // snippet: backup-job
         var node = GossipNode.builder(replica).seeds(seed).joinOnly().start();
         try {
             node.awaitData(timeout);
             node.catchUp(nodes, timeout).join(); // throws unless that many nodes answer
-            replica.exportTo(backup);
+            replica.exportTo(folder.resolve("shop-" + today + ".crdt"));
         } finally {
             node.leave();
         }
@@ -118,7 +141,7 @@ final class BackupJobTest {
     }
 
     private Path backup() {
-        return folder.resolve("shop.backup");
+        return folder.resolve("shop-" + today + ".crdt");
     }
 
     private static void order(Replica replica, String id) {

@@ -26,6 +26,11 @@ public final class ReplicaClasses {
         replica.parts().exportTo(file, classes);
     }
 
+    /** Like {@link #export}, but keeps a file with changes that the replica lacks, and throws an exception that ends with the remedy. */
+    public static void backUp(Replica replica, ClassLayouts classes, Path file, String remedy) {
+        replica.parts().backUpTo(file, classes, remedy);
+    }
+
     /** Like {@link Replica#deltasSince}, without descriptions of classes, for a log that has one description for all its messages. */
     public static List<byte[]> uncheckedDeltasSince(Replica replica, VersionVector seen) {
         return replica.parts().uncheckedDeltasSince(seen);
