@@ -39,6 +39,7 @@ export const MOVED_SECTIONS = {
     'generic-records': 'docs/guide/records.html#how-components-merge',
   },
   'docs/reference/compatibility.html': {
+    'from-200': 'docs/releases/3.0.0.html#upgrade-steps',
     'from-140': 'docs/reference/compatibility.html#from-earlier-releases',
     'from-130': 'docs/reference/compatibility.html#from-earlier-releases',
     'from-120': 'docs/reference/compatibility.html#from-earlier-releases',
@@ -53,6 +54,7 @@ export const MOVED_SECTIONS = {
     'downloads': 'extensions/docs/devices/limits.html#limits',
   },
   'extensions/docs/upgrade.html': {
+    'from-200': 'docs/releases/3.0.0.html#servers-and-devices',
     'from-140': 'extensions/docs/upgrade.html#from-earlier-releases',
     'from-130': 'extensions/docs/upgrade.html#from-earlier-releases',
     'from-120': 'extensions/docs/upgrade.html#from-earlier-releases',

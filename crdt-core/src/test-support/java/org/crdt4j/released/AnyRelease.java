@@ -7,9 +7,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.replica.Handle;
-import org.crdt4j.replica.HandleInternals;
-import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicatedDocument;
 
@@ -17,11 +14,6 @@ import org.crdt4j.replica.ReplicatedDocument;
 public final class AnyRelease {
 
     private AnyRelease() {}
-
-    /** Calls {@code expire()} of an expiring map or of its handle. */
-    public static void expire(Object map) {
-        call(map, "expire");
-    }
 
     /** Sets the replica ID, and returns the builder. */
     public static ReplicaBuilder withId(ReplicaBuilder builder, ReplicaId id) {
@@ -38,18 +30,6 @@ public final class AnyRelease {
         } else {
             document.updateOrCreate(type, change);
         }
-    }
-
-    /** Returns the message of an audit. */
-    public static Optional<byte[]> audit(Replica replica) {
-        return find(replica, "audit").isPresent()
-                ? ((Optional<?>) call(replica, "audit")).map(byte[].class::cast)
-                : replica.parts().audit();
-    }
-
-    /** Returns the value of any handle. */
-    public static Object current(Handle<?, ?> handle) {
-        return find(handle, "current").isPresent() ? call(handle, "current") : HandleInternals.current(handle);
     }
 
     /** Calls a method by its name alone, so that its result may have any class. */

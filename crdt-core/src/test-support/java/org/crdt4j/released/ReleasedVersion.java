@@ -42,7 +42,8 @@ public enum ReleasedVersion {
     V1_2_0,
     V1_3_0,
     V1_4_0,
-    V2_0_0;
+    V2_0_0,
+    V3_0_0;
 
     /* Loading the library takes longer than most tests, so programs with the same interface share its classes. */
     private static final Map<List<?>, Loader> LOADERS = new ConcurrentHashMap<>();

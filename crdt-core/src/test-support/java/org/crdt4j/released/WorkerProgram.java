@@ -102,7 +102,7 @@ public final class WorkerProgram implements AnyWorker {
 
     @Override
     public byte[] audit() {
-        return AnyRelease.audit(replica).orElseThrow();
+        return replica.parts().audit().orElseThrow();
     }
 
     @Override

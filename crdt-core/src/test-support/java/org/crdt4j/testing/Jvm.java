@@ -33,6 +33,25 @@ public final class Jvm {
         return this;
     }
 
+    /** Puts jars that are named {@code MODULE.jar} in the place of today's classes of these modules. The test classes stay. */
+    public Jvm replacingModules(List<Path> jars) {
+        List<String> entries = new ArrayList<>(
+                List.of(String.join(File.pathSeparator, classPath).split(File.pathSeparator)));
+        for (Path jar : jars) {
+            String module = jar.getFileName().toString().replace(".jar", "");
+            entries.removeIf(entry -> isMainOutputOf(module, Path.of(entry)));
+        }
+        classPath.clear();
+        classPath.addAll(entries);
+        return preferring(jars);
+    }
+
+    /* A build has the classes of a module in its folder "target", either in "classes" or in a jar. */
+    private static boolean isMainOutputOf(String module, Path entry) {
+        return entry.resolveSibling("classes").endsWith(Path.of(module, "target", "classes"))
+                && !entry.getFileName().toString().matches("test-classes|.*-tests\\.jar");
+    }
+
     /** Returns a builder whose process writes its errors to those of the test. The caller starts and ends the process. */
     public ProcessBuilder process(String... arguments) {
         List<String> command = new ArrayList<>();

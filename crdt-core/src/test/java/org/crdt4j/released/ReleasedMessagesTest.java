@@ -11,9 +11,12 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,27 +31,32 @@ final class ReleasedMessagesTest {
     private static final String MESSAGES = "-messages.bin";
     private static final String VALUES = "-messages.txt";
 
+    /** Takes the file for the messages, and prints the values that they give. */
+    public static void main(String[] arguments) throws IOException {
+        byte[] messages = write(ReplicaProgram::new);
+        Files.write(Path.of(arguments[0]), messages);
+        System.out.print(valuesAfter(messages));
+    }
+
     @ParameterizedTest
     @EnumSource
     void today_receivesThemWithEqualValues(ReleasedVersion release) throws IOException {
-        AnyReplica replica = new ReplicaProgram();
-        replica.open(3);
-        for (byte[] message : read(resource(release + MESSAGES))) {
-            replica.receive(message);
-        }
-        assertEquals(new String(resource(release + VALUES), StandardCharsets.UTF_8), text(replica));
+        assertEquals(
+                new String(resource(release + VALUES), StandardCharsets.UTF_8),
+                valuesAfter(resource(release + MESSAGES)));
     }
 
     @ParameterizedTest
     @LiveReleases
     void theRelease_stillWritesThem(ReleasedVersion release) throws Exception {
-        assertArrayEquals(resource(release + MESSAGES), write(release));
+        assertArrayEquals(
+                resource(release + MESSAGES), write(() -> release.start(AnyReplica.class, ReplicaProgram.class)));
     }
 
     /** What a released replica sends to another one: pushes, then what it takes until both have the same, then everything. */
-    private static byte[] write(ReleasedVersion release) throws IOException {
-        AnyReplica sender = release.start(AnyReplica.class, ReplicaProgram.class);
-        AnyReplica receiver = release.start(AnyReplica.class, ReplicaProgram.class);
+    private static byte[] write(Supplier<AnyReplica> replicas) throws IOException {
+        AnyReplica sender = replicas.get();
+        AnyReplica receiver = replicas.get();
         sender.open(1);
         receiver.open(2);
         sender.changeEveryType("eu");
@@ -76,7 +84,12 @@ final class ReleasedMessagesTest {
         return read;
     }
 
-    private static String text(AnyReplica replica) {
+    private static String valuesAfter(byte[] messages) throws IOException {
+        AnyReplica replica = new ReplicaProgram();
+        replica.open(3);
+        for (byte[] message : read(messages)) {
+            replica.receive(message);
+        }
         return replica.valuesOfEveryType().entrySet().stream()
                 .map(entry -> entry.getKey() + " = " + entry.getValue() + "\n")
                 .collect(Collectors.joining());

@@ -22,6 +22,11 @@ import org.junit.jupiter.api.Test;
 @Tag("thresholds")
 final class ReleasedNamesTest {
 
+    /** Prints the names. */
+    public static void main(String[] arguments) throws Exception {
+        today().forEach(System.out::println);
+    }
+
     @Test
     void releasedNames_areStillThere() throws Exception {
         Set<String> gone = new TreeSet<>(released(ReleasedVersion.last()));

@@ -70,6 +70,11 @@ final class ApiBreaks {
         if (type.getChangeStatus() == JApiChangeStatus.REMOVED) {
             return named(name, type); // that line stands for its members too
         }
+        if (type.getChangeStatus() == JApiChangeStatus.NEW) {
+            return Stream
+                    .empty(); // no program uses it yet, and japicmp does not see the methods that it inherits from the
+            // JDK
+        }
         return Stream.of(
                         named(name, type),
                         named(name, type.getSuperclass()),

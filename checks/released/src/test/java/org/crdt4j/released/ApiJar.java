@@ -3,6 +3,8 @@ package org.crdt4j.released;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
+import java.nio.ByteBuffer;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -30,7 +32,38 @@ final class ApiJar {
 
     private ApiJar() {}
 
-    /** Reads the exported packages of a module from its jar, or from the directory that it was compiled to. */
+    /** Reads the API of a module from its jar, or from the directory that it was compiled to. */
+    static byte[] of(Path module) throws IOException {
+        return of(module, exportedPackages(module));
+    }
+
+    /** Returns the packages that a module exports to all others. A module without a descriptor exports everything. */
+    static List<String> exportedPackages(Path module) throws IOException {
+        if (Files.isDirectory(module)) {
+            return exportedFrom(module);
+        }
+        try (FileSystem jar = FileSystems.newFileSystem(module)) {
+            return exportedFrom(jar.getPath("/"));
+        }
+    }
+
+    private static List<String> exportedFrom(Path root) throws IOException {
+        Path descriptor = root.resolve("module-info.class");
+        if (Files.exists(descriptor)) {
+            return ModuleDescriptor.read(ByteBuffer.wrap(Files.readAllBytes(descriptor))).exports().stream()
+                    .filter(exported -> !exported.isQualified())
+                    .map(ModuleDescriptor.Exports::source)
+                    .toList();
+        }
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> file.toString().endsWith(CLASS))
+                    .map(file -> root.relativize(file.getParent()).toString().replaceAll("[/\\\\]", "."))
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    /** Reads some packages of a module from its jar, or from the directory that it was compiled to. */
     static byte[] of(Path module, List<String> packages) throws IOException {
         if (Files.isDirectory(module)) {
             return ofClassesIn(module, packages);

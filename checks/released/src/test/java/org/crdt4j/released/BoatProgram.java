@@ -89,12 +89,11 @@ public final class BoatProgram implements AnyBoat {
                 .map(it -> new Boat(it.name, it.port, it.flag, new TreeSet<>(it.crew), it.trips).toString())
                 .orElse("absent");
         boolean exists = document().exists();
-        Map<?, ?> fields = document().snapshot(); // the class of the keys has another name in 2.0.0
-        /* Release 2.0.0 has what is left of a deleted record in its JSON, so the stored fields are compared as well. */
+        Map<?, ?> fields = document().snapshot();
         return List.of(
                 record,
                 "exists: " + exists,
-                exists ? document().toMap().toString() : "{}",
+                document().toMap().toString(),
                 new TreeSet<>(fields.entrySet().stream()
                                 .map(field -> field.getKey() + "="
                                         + (field.getValue() instanceof Set<?> set

@@ -150,7 +150,7 @@ public final class CollectionStories implements Stories {
         for (int step = 0; step < 3; step++) {
             cluster.pass(Duration.ofMinutes(7), ann, bob, cyd);
             if (expires) {
-                AnyRelease.expire(cyd.expiringMap("online"));
+                cyd.expiringMap("online").expire();
             }
             seen.add(cyd.expiringMap("online").snapshot());
             seen.add(step == 0 && ann.expiringMap("online").renew("ann"));

@@ -16,6 +16,7 @@ import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class JavadocTest {
     private static final Map<PublishedModule, Map<String, Boolean>> TYPES = new HashMap<>();
 
     @BeforeAll
-    static void parse() throws IOException {
+    static void parse() throws IOException, URISyntaxException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             for (PublishedModule module : PublishedModule.all()) {

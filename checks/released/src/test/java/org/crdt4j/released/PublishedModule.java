@@ -49,9 +49,9 @@ record PublishedModule(String name, List<Path> sources) {
                 .toList();
     }
 
-    /** Returns today's API, see {@link ApiJar}. */
+    /** Returns the API of the module on the class path, see {@link ApiJar}. Nothing comes from the sources, which may be newer than its jar. */
     byte[] api() throws IOException, URISyntaxException {
-        return ApiJar.of(classes(), exportedPackages());
+        return ApiJar.of(classes());
     }
 
     /** Returns whether the module is written in Kotlin. Its files have only functions, so each becomes a class whose name ends in Kt. */
@@ -60,8 +60,8 @@ record PublishedModule(String name, List<Path> sources) {
     }
 
     /** Returns the source files of the exported packages. */
-    List<Path> exportedSources() throws IOException {
-        List<String> exported = exportedPackages();
+    List<Path> exportedSources() throws IOException, URISyntaxException {
+        List<String> exported = ApiJar.exportedPackages(classes());
         List<Path> files = new ArrayList<>();
         for (Path folder : sources) {
             types(folder).stream()
@@ -70,18 +70,6 @@ record PublishedModule(String name, List<Path> sources) {
                     .forEach(type -> files.add(folder.resolve(type)));
         }
         return files;
-    }
-
-    /** A module without a descriptor exports everything. */
-    private List<String> exportedPackages() throws IOException {
-        Path descriptor = sources.getFirst().resolve("module-info.java");
-        if (Files.exists(descriptor)) {
-            return find("(?m)^\\s*exports ([\\w.]+);", Files.readString(descriptor));
-        }
-        return types(sources.getFirst()).stream()
-                .map(type -> type.getParent().toString().replace(File.separatorChar, '.'))
-                .distinct()
-                .toList();
     }
 
     private static List<Path> types(Path folder) throws IOException {
@@ -94,21 +82,23 @@ record PublishedModule(String name, List<Path> sources) {
 
     /** Returns the jar or the directory from which this test has the module's classes. */
     private Path classes() throws IOException, URISyntaxException {
-        Path type = types(sources.getFirst()).get(0);
-        URL file = getClass()
-                .getResource("/"
-                        + type.toString()
-                                .replace(File.separatorChar, '/')
-                                .replace(".java", ".class")
-                                .replace(".kt", "Kt.class"));
-        if (file == null) {
-            throw new AssertionError(name + " is published, so make it a dependency of this module");
+        for (Path type : types(sources.getFirst())) {
+            String path = type.toString().replace(File.separatorChar, '/');
+            URL file =
+                    getClass().getResource("/" + path.replace(".java", ".class").replace(".kt", "Kt.class"));
+            if (file != null) {
+                return rootOf(file, type.getNameCount());
+            }
         }
+        throw new AssertionError(name + " is published, so make it a dependency of this module");
+    }
+
+    private static Path rootOf(URL file, int levels) throws IOException, URISyntaxException {
         if (file.openConnection() instanceof JarURLConnection jar) {
             return Path.of(jar.getJarFileURL().toURI());
         }
         Path root = Path.of(file.toURI());
-        for (int level = 0; level < type.getNameCount(); level++) {
+        for (int level = 0; level < levels; level++) {
             root = root.getParent();
         }
         return root;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * differences.txt} lists. {@code -Dcalls.subjects} selects subjects by a regular expression, and {@code -Dcalls.seeds} sets the number of
  * seeds.
  *
- * <p>The calls cover the handles, the plain and the operation-based types, the classes for late events, forms of texts, and records
+ * <p>The calls cover the handles, also those of tables and trees, the plain and the operation-based types, the classes for late events, forms of texts, and records
  * with four classes of beans, at two replicas. Each call is compared by the values, its result or the class of its exception, the
  * versions, and the calls of listeners, actions, functions and getters. Further histories also draw settings, restarts
  * and saved bytes. A history ends at its first difference, unless only the calls of getters differ.

@@ -37,8 +37,9 @@ final class RecordHistoriesTest {
     @Test
     void histories_differOnlyInTheListedCorrections() throws IOException {
         AnyRecords released = ReleasedVersion.last().start(AnyRecords.class, RecordsHistoryProgram.class);
-        Assertions.assertAll(IntStream.range(0, HISTORIES).mapToObj(seed -> () -> compare(released, seed)));
         Set<String> listed = ListedDifferences.casesOf(PROGRAM);
+        Assertions.assertAll(IntStream.range(0, HISTORIES).mapToObj(seed -> () -> compare(released, listed, seed)));
+
         // Only a full build has enough histories for each correction to occur.
         assertEquals(
                 Scale.isFull()
@@ -48,7 +49,7 @@ final class RecordHistoriesTest {
     }
 
     /* A history ends at its first difference, since the two versions may then store different changes. */
-    private void compare(AnyRecords released, int seed) {
+    private void compare(AnyRecords released, Set<String> listed, int seed) {
         String model = MODELS.get(seed % MODELS.size());
         List<RecordStep> history = RecordStep.history(model, new SplittableRandom(seed));
         released.begin(model);
@@ -58,13 +59,11 @@ final class RecordHistoriesTest {
             Map<String, String> now = history.get(index).performOn(today);
             if (!old.equals(now)) {
                 List<RecordStep> steps = history.subList(0, index + 1);
-                String correction = RecordCorrections.between(model, steps, old, now)
+                String correction = RecordCorrections.between(listed, model, steps, old, now)
                         .orElseThrow(() -> new AssertionError("seed " + seed + ", " + model + " after " + steps
                                 + ": was " + without(old, now) + ", is " + without(now, old)));
                 corrections.add(correction);
-                if (!correction.equals(RecordCorrections.JSON_OF_A_DELETED_RECORD)) {
-                    return;
-                }
+                return;
             }
         }
     }

@@ -11,6 +11,9 @@ import java.util.zip.ZipInputStream;
 
 /** The test resources that released versions have written. */
 final class Recordings {
+    /** The folder of the library's recordings. Those of the extensions are in the same place below their folder. */
+    static final String OF_THE_LIBRARY = "checks/released/src/test/resources/org/crdt4j/released";
+
     private Recordings() {}
 
     static InputStream open(String name) {

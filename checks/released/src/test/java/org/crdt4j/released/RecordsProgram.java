@@ -15,9 +15,8 @@ import org.crdt4j.document.MergeByKey;
 import org.crdt4j.replica.Replica;
 
 /**
- * Wrote each export {@code VERSION-records.bin}, with the jars of that release: {@code java -cp <released jars>:<test classes>:<kryo5, hash4j>
- * org.crdt4j.released.RecordsProgram FILE}. It has the marks of edited and removed records, and cases of a sealed type. The classes describe
- * recorded data, so never change them.
+ * Writes each export {@code VERSION-records.bin}, for the {@link Recorder}. It has the marks of edited and removed records, and cases of a
+ * sealed type. The classes describe recorded data, so never change them.
  */
 final class RecordsProgram {
     @MergeAs(Kind.DOCUMENT)

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -20,8 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Each break of the API of the last release is listed with its reason, and nothing becomes public by accident.
  *
- * <p>{@code api/VERSION} has the API of the last release, and {@code api/MODULE.txt} lists today's. {@code -Dapi=record} rewrites the lists, and
- * {@code -Dapi=VERSION} saves today's API as that of a new release. Neither records what is {@code @InternalApi}.
+ * <p>{@code api/VERSION} has the API of the last release, and {@code api/MODULE.txt} lists today's. {@code -Dapi=record} rewrites the lists.
+ * Neither has what is {@code @InternalApi}.
  */
 class ReleasedApiTest {
     private static final Path API = Path.of("api");
@@ -59,9 +58,6 @@ class ReleasedApiTest {
         List<String> today = ApiListing.of(promised);
         if (COMMAND.equals("record")) {
             Files.writeString(file, String.join("\n", today) + "\n");
-        } else if (COMMAND.matches("\\d+\\.\\d+\\.\\d+")) {
-            Path release = Files.createDirectories(API.resolve(COMMAND));
-            Files.write(release.resolve(module.name() + ".jar"), promised, StandardOpenOption.CREATE_NEW);
         }
         String advice =
                 "\nIf that is meant to be published, run: mvn test -pl extensions/checks/released -am '-Dtest=ReleasedApi*Test' -Dapi=record";

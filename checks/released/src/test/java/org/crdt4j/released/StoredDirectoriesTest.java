@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.house.Scale;
@@ -24,123 +25,32 @@ import org.junit.jupiter.params.provider.MethodSource;
  * released jars; never change either. If this test fails, users lose data.
  */
 class StoredDirectoriesTest {
-    private static final List<String> STORED = List.of(
-            "0.1.0-first",
-            "0.1.0-clean",
-            "0.1.0-crashed",
-            "0.1.0-generations",
-            "0.1.0-killed",
-            "0.1.0-torn",
-            "0.2.0-clean",
-            "0.2.0-crashed",
-            "0.2.0-generations",
-            "0.2.0-killed",
-            "0.2.0-torn",
-            "0.2.0-pieces",
-            "0.3.0-clean",
-            "0.3.0-crashed",
-            "0.3.0-generations",
-            "0.3.0-killed",
-            "0.3.0-torn",
-            "0.3.0-pieces",
-            "0.4.0-clean",
-            "0.4.0-crashed",
-            "0.4.0-generations",
-            "0.4.0-killed",
-            "0.4.0-torn",
-            "0.4.0-pieces",
-            "0.5.0-clean",
-            "0.5.0-crashed",
-            "0.5.0-generations",
-            "0.5.0-killed",
-            "0.5.0-torn",
-            "0.5.0-pieces",
-            "0.6.0-clean",
-            "0.6.0-crashed",
-            "0.6.0-generations",
-            "0.6.0-killed",
-            "0.6.0-torn",
-            "0.6.0-pieces",
-            "0.7.0-clean",
-            "0.7.0-crashed",
-            "0.7.0-generations",
-            "0.7.0-killed",
-            "0.7.0-torn",
-            "0.7.0-pieces",
-            "0.8.0-clean",
-            "0.8.0-crashed",
-            "0.8.0-generations",
-            "0.8.0-killed",
-            "0.8.0-torn",
-            "0.8.0-pieces",
-            "0.9.0-clean",
-            "0.9.0-crashed",
-            "0.9.0-generations",
-            "0.9.0-killed",
-            "0.9.0-torn",
-            "0.9.0-pieces",
-            "0.10.0-clean",
-            "0.10.0-crashed",
-            "0.10.0-generations",
-            "0.10.0-killed",
-            "0.10.0-torn",
-            "0.10.0-pieces",
-            "1.0.0-clean",
-            "1.0.0-crashed",
-            "1.0.0-generations",
-            "1.0.0-killed",
-            "1.0.0-torn",
-            "1.0.0-pieces",
-            "1.1.0-clean",
-            "1.1.0-crashed",
-            "1.1.0-generations",
-            "1.1.0-killed",
-            "1.1.0-torn",
-            "1.1.0-pieces",
-            "1.2.0-clean",
-            "1.2.0-crashed",
-            "1.2.0-generations",
-            "1.2.0-killed",
-            "1.2.0-torn",
-            "1.2.0-pieces",
-            "1.3.0-clean",
-            "1.3.0-crashed",
-            "1.3.0-generations",
-            "1.3.0-killed",
-            "1.3.0-torn",
-            "1.3.0-pieces",
-            "1.4.0-clean",
-            "1.4.0-crashed",
-            "1.4.0-generations",
-            "1.4.0-killed",
-            "1.4.0-torn",
-            "1.4.0-pieces",
-            "2.0.0-clean",
-            "2.0.0-crashed",
-            "2.0.0-generations",
-            "2.0.0-killed",
-            "2.0.0-torn",
-            "2.0.0-pieces",
-            "0.3.0-compacted",
-            "0.4.0-compacted",
-            "0.5.0-compacted",
-            "0.6.0-compacted",
-            "0.7.0-compacted",
-            "0.8.0-compacted",
-            "0.9.0-compacted",
-            "0.10.0-compacted",
-            "1.0.0-compacted",
-            "1.1.0-compacted",
-            "1.2.0-compacted",
-            "1.3.0-compacted",
-            "1.4.0-compacted",
-            "2.0.0-compacted");
+    /* Each release since the given one has a directory of that kind. */
+    private static final Map<String, ReleasedVersion> KINDS = new TreeMap<>(Map.of(
+            "clean", ReleasedVersion.V0_1_0,
+            "crashed", ReleasedVersion.V0_1_0,
+            "generations", ReleasedVersion.V0_1_0,
+            "killed", ReleasedVersion.V0_1_0,
+            "torn", ReleasedVersion.V0_1_0,
+            "pieces", ReleasedVersion.V0_2_0,
+            "compacted", ReleasedVersion.V0_3_0));
+
+    private static final List<String> STORED = Stream.concat(
+                    Stream.of("0.1.0-first"),
+                    Stream.of(ReleasedVersion.values()).flatMap(StoredDirectoriesTest::directoriesOf))
+            .toList();
 
     private final StoringProgram program =
             new StoringProgram(workloads().stream().map(Class::getName).toList());
 
     @TempDir
     Path directory;
+
+    private static Stream<String> directoriesOf(ReleasedVersion release) {
+        return KINDS.keySet().stream()
+                .filter(kind -> release.isAtLeast(KINDS.get(kind)))
+                .map(kind -> release + "-" + kind);
+    }
 
     /** Returns the workloads whose objects are opened. */
     List<Class<? extends Workload>> workloads() {

@@ -20,17 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Opens the export that {@link RecordsProgram} wrote with the jars of a release; never change it. */
 @ParameterizedClass
-@ValueSource(
-        strings = {
-            "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"
-        })
+@EnumSource(value = ReleasedVersion.class, from = "V0_5_0")
 final class StoredRecordsTest {
     @Parameter
-    String release;
+    ReleasedVersion release;
 
     private final Replica replica = Replica.builder("today").open();
 

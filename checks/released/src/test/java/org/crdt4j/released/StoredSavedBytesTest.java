@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -37,8 +38,8 @@ final class StoredSavedBytesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.4.0", "2.0.0"})
-    void all_areRead_alsoAfterADeclaredRename(String release) throws IOException {
+    @EnumSource(from = "V1_4_0")
+    void all_areRead_alsoAfterADeclaredRename(ReleasedVersion release) throws IOException {
         Recordings.unzip(release + "-saved.zip", directory);
 
         assertAllShow(FIRST, "first");

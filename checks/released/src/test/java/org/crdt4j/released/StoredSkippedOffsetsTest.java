@@ -16,7 +16,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedOperations;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Opens the directory that {@link #main} wrote with the jars of a release; never change it. */
 final class StoredSkippedOffsetsTest {
@@ -44,8 +44,8 @@ final class StoredSkippedOffsetsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"})
-    void countContinuesBehindTheSkippedOffsets(String release, @TempDir Path directory) throws IOException {
+    @EnumSource(from = "V1_0_0")
+    void countContinuesBehindTheSkippedOffsets(ReleasedVersion release, @TempDir Path directory) throws IOException {
         Recordings.unzip(release + "-skipped.zip", directory);
         for (int start = 0; start < 2; start++) {
             try (Replica replica = open(directory)) {

@@ -20,9 +20,9 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 
 /**
- * Wrote the directories and exports in the test resources, with the classes of a released version: {@code java -cp <released jars>:<test
- * classes>:<kryo5, hash4j> org.crdt4j.released.StoringProgram KIND DIRECTORY [WORKLOAD...]}. With {@code read} it prints the values that the
- * released version reads from a directory. 0.1.0 ran it without workloads, later releases with all three.
+ * Writes the directories and exports in the test resources, for the {@link Recorder}. It takes a kind, a directory and the classes of the
+ * workloads. With a kind that begins with {@code read}, it prints the values of a directory. 0.1.0 ran it without workloads, and later
+ * releases with all three.
  */
 final class StoringProgram {
     private static final int CHECKPOINT = 100;

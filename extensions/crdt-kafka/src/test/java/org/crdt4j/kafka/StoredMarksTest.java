@@ -25,12 +25,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.crdt4j.op.OpGrowOnlyCounter;
 import org.crdt4j.op.SourcePartition;
+import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A reader continues with the counter and the committed offset that the reader of a release has left. {@link #main} wrote both with the jars
@@ -42,18 +43,19 @@ final class StoredMarksTest {
     private TopicPartition log;
 
     /* Each recording has its own topic, since a broker forgets a deleted one only after a while. */
-    private void useTopicOf(String release) {
-        topic = release.equals("1.0.0") ? "recorded-sales" : "recorded-sales-" + release;
+    private void useTopicOf(ReleasedVersion release) {
+        topic = release == ReleasedVersion.V1_0_0 ? "recorded-sales" : "recorded-sales-" + release;
         log = new TopicPartition(topic, 0);
     }
 
-    /** Takes the release, the file for the export, and the file for the committed offset, its metadata and the ID of the topic. */
+    /** Takes the constant of the release, the file for the export, and the file for the committed offset, its metadata and the ID of the topic. */
     public static void main(String[] arguments) throws Exception {
-        new StoredMarksTest().write(arguments[0], Path.of(arguments[1]), Path.of(arguments[2]));
+        new StoredMarksTest()
+                .write(ReleasedVersion.valueOf(arguments[0]), Path.of(arguments[1]), Path.of(arguments[2]));
         System.exit(0);
     }
 
-    private void write(String release, Path export, Path mark) throws Exception {
+    private void write(ReleasedVersion release, Path export, Path mark) throws Exception {
         useTopicOf(release);
         try (Admin admin = Admin.create(SharedBroker.properties());
                 Replica replica = Replica.builder("shop").open()) {
@@ -67,8 +69,9 @@ final class StoredMarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"})
-    void reader_continuesTheCount_andKeepsTheStartOfItsGroup(String release, @TempDir Path directory) throws Exception {
+    @EnumSource(from = "V1_0_0")
+    void reader_continuesTheCount_andKeepsTheStartOfItsGroup(ReleasedVersion release, @TempDir Path directory)
+            throws Exception {
         useTopicOf(release);
         Path export = Files.write(directory.resolve("export"), resource(release + "-counter.bin"));
         List<String> mark = mark(release);
@@ -91,8 +94,9 @@ final class StoredMarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"})
-    void counter_knowsItsTopic_andTellsAnotherFromIt(String release, @TempDir Path directory) throws Exception {
+    @EnumSource(from = "V1_1_0")
+    void counter_knowsItsTopic_andTellsAnotherFromIt(ReleasedVersion release, @TempDir Path directory)
+            throws Exception {
         useTopicOf(release);
         Path export = Files.write(directory.resolve("export"), resource(release + "-counter.bin"));
         try (Replica replica = Replica.builder("shop").open()) {
@@ -105,7 +109,7 @@ final class StoredMarksTest {
 
     @Test
     void counter_knowsTheOffsetAtWhichItBegan(@TempDir Path directory) throws Exception {
-        useTopicOf("2.0.0");
+        useTopicOf(ReleasedVersion.V2_0_0);
         Path export = Files.write(directory.resolve("export"), resource("2.0.0-counter.bin"));
         try (Replica replica = Replica.builder("shop").open()) {
             assertEquals(List.of(), replica.importFrom(export));
@@ -126,7 +130,7 @@ final class StoredMarksTest {
         }
     }
 
-    private static List<String> mark(String release) throws Exception {
+    private static List<String> mark(ReleasedVersion release) throws Exception {
         return new String(resource(release + "-mark.txt"), StandardCharsets.UTF_8)
                 .lines()
                 .toList();

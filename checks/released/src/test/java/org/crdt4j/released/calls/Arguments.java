@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -34,8 +35,12 @@ import org.crdt4j.events.Action;
 import org.crdt4j.log.Reservation;
 import org.crdt4j.op.SourceId;
 import org.crdt4j.op.SourcePartition;
+import org.crdt4j.replica.ReplicatedRecord;
+import org.crdt4j.replica.ReplicatedTable;
+import org.crdt4j.replica.ReplicatedTree;
 import org.crdt4j.sequence.Cursor;
 import org.crdt4j.sequence.History;
+import org.crdt4j.tree.TreePlace;
 
 /** Draws the arguments of the calls at one replica. A few of them are invalid. */
 final class Arguments {
@@ -63,6 +68,7 @@ final class Arguments {
             Map.entry(Duration.class, Dice::duration),
             Map.entry(ReplicaId.class, dice -> ReplicaId.of(1L + dice.below(2))),
             Map.entry(Kind.class, dice -> dice.oneOf(List.of(Kind.REGISTER, Kind.COUNTER, Kind.TEXT))),
+            Map.entry(TreePlace.class, Arguments::place),
             Map.entry(Record.class, dice -> dice.emptyRecord().edited(dice).edited(dice)),
             Map.entry(Class.class, dice -> dice.emptyRecord().getClass()));
 
@@ -121,7 +127,11 @@ final class Arguments {
             return Prose.retypedLine(textOf(target), dice);
         } else if (name.equals("write") && form instanceof Editable shown && types[0] == Record.class) {
             return types.length == 1 ? new Object[] {shown.edited(dice)} : new Object[] {shown, shown.edited(dice)};
+        } else if (name.equals("save") && target instanceof ReplicatedRecord<?> record) {
+            Editable shown = shownIn(form, record);
+            return new Object[] {shown, shown.edited(dice)};
         }
+        boolean hasIds = target instanceof ReplicatedTable || target instanceof ReplicatedTree;
         boolean hasKeys = Stream.of("Map", "Tree", "RecordList")
                 .anyMatch(target.getClass().getName()::contains);
         Object[] arguments = new Object[types.length];
@@ -130,14 +140,32 @@ final class Arguments {
             if (FUNCTIONS.contains(types[index])) {
                 arguments[index] = functions.apply(method, types[index]);
             } else if (types[index].isPrimitive() || !dice.oneIn(60)) {
-                arguments[index] =
-                        hasKeys && index == 0 && generic == Object.class ? dice.key(3) : draw(types[index], generic);
+                boolean isId = hasIds && generic.getTypeName().equals("I");
+                arguments[index] = isId || (hasKeys && index == 0 && generic == Object.class)
+                        ? dice.key(3)
+                        : draw(types[index], generic);
             }
         }
         if (dice.isVaried()) {
             repeatSome(method, arguments);
         }
         return arguments;
+    }
+
+    /* A form of a table has all its records. If a record was absent, the user has edited an empty one. */
+    private Editable shownIn(Object form, ReplicatedRecord<?> record) {
+        String id = record.name().substring(record.name().indexOf('/') + 1);
+        Object shown = form instanceof Map<?, ?> records ? records.get(id) : ((Optional<?>) form).orElse(null);
+        return shown == null ? dice.emptyRecord() : (Editable) shown;
+    }
+
+    private static TreePlace<String> place(Dice dice) {
+        return switch (dice.below(5)) {
+            case 0, 1 -> TreePlace.top();
+            case 2 -> TreePlace.under(dice.key(3));
+            case 3 -> TreePlace.before(dice.key(3));
+            default -> TreePlace.after(dice.key(3));
+        };
     }
 
     /* Many rules concern a call that repeats an earlier one with a small change, or that refers to the same key. */
@@ -198,11 +226,12 @@ final class Arguments {
         return type == Set.class ? new HashSet<>(elements) : elements;
     }
 
-    /* The library names its type variables K for keys, P for parties, I for the items of a list of records and N for the nodes of a tree. */
+    /* The library names its type variables K for keys, P for parties, I for the items of a list of records, R for records and N for the nodes of a tree. */
     private Object element(Type type) {
         return switch (type.getTypeName().replace("? extends ", "")) {
             case "K", "P", "java.lang.String" -> dice.key(3);
             case "I" -> new Job.Visit(dice.key(3), dice.value());
+            case "R" -> SIMPLE.get(Record.class).apply(dice);
             case "N" -> dice.key(5);
             case "java.lang.Long" -> (long) dice.below(4);
             default -> type instanceof Class<?> && type != Object.class ? returned.get(type) : dice.value();

@@ -6,7 +6,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -16,14 +15,14 @@ import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.Place;
 import org.crdt4j.events.Action;
-import org.crdt4j.events.Cases;
-import org.crdt4j.events.Stock;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.replica.Handle;
+import org.crdt4j.replica.ReplicatedRecord;
+import org.crdt4j.tree.ReadableTree;
 
 /** The application at one replica. It calls random methods, and passes functions that record their calls and may call further methods. */
 final class Caller {
-    static final String OUTSIDE_OF_UPDATE = "outside of update: ";
+    private static final String OUTSIDE_OF_UPDATE = "outside of update: ";
 
     private static final int MAX_DEPTH = 4;
 
@@ -37,9 +36,6 @@ final class Caller {
     /* The library refers weakly to the values of forms. While they are kept here, no result depends on the garbage collector. */
     private final List<Object> kept = new ArrayList<>();
 
-    /* On the last release, withRefunds and withShipments return another object. The application goes on with that one. */
-    private final IdentityHashMap<Object, Object> configured = new IdentityHashMap<>();
-
     Caller(int side, Dice dice, Methods methods, List<String> calls, List<String> callbacks) {
         this.dice = dice;
         this.methods = methods;
@@ -50,7 +46,11 @@ final class Caller {
 
     /** Calls one of the methods that pass a test. If that returns a part of the object, a method of that part is called too. */
     Object callAny(Object target, Predicate<Method> test) {
-        return callAny(configured.getOrDefault(target, target), test, false);
+        return callAny(target instanceof TreeOfRecords both ? partOf(both) : target, test, false);
+    }
+
+    private Object partOf(TreeOfRecords both) {
+        return dice.oneIn(3) ? both.table() : both.tree();
     }
 
     private Object callAny(Object target, Predicate<Method> test, boolean isForUpdate) {
@@ -72,7 +72,7 @@ final class Caller {
         List<Method> choices = writes.isEmpty() || dice.oneIn(2) ? all : writes;
         Method method = choices.get(dice.favourite(choices.size()));
         Object[] values = arguments.of(method, target);
-        calls.add(Methods.releasedName(method) + Shown.of(values));
+        calls.add(method.getName() + Shown.of(values));
         if (target instanceof OpCrdt && Methods.makesOperation(method) && !isForUpdate) {
             return callOutsideOfUpdate(method, target, values);
         }
@@ -82,16 +82,12 @@ final class Caller {
             kept.add(Arrays.asList(values, result));
             arguments.keep(result);
             boolean isConfigured = method.getName().startsWith("with");
-            if (isConfigured && (target instanceof Cases || target instanceof Stock)) {
-                configured.replaceAll((_, used) -> used == target ? result : used);
-                configured.put(target, result);
-            }
-            boolean isPart = result instanceof Place || result instanceof OpCrdt || isConfigured;
+            boolean isPart = result instanceof Place
+                    || result instanceof OpCrdt
+                    || result instanceof ReplicatedRecord
+                    || isConfigured;
             if (target instanceof OpReplica && method.getName().equals("snapshot")) {
                 return SavedPair.messageIn((byte[]) result);
-            }
-            if (method.getName().equals("expire")) {
-                return null; // only the last release returns the keys
             }
             if (method.getName().equals("hiddenParts")) {
                 return ((Map<?, ?>) result).keySet(); // the wording of its reasons is not promised
@@ -120,6 +116,9 @@ final class Caller {
             plain.observe(listener);
         } else if (object instanceof OpReplica<?, ?> replica) {
             replica.object().observe(listener);
+        } else if (object instanceof TreeOfRecords both) {
+            listenTo(both.tree());
+            listenTo(both.table());
         } else {
             callAny(object, method -> method.getName().equals("onChange"));
         }
@@ -138,7 +137,7 @@ final class Caller {
             } else if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, given);
             }
-            callbacks.add(Methods.releasedName(receiver) + Shown.of(given == null ? List.of() : given));
+            callbacks.add(receiver.getName() + Shown.of(given == null ? List.of() : given));
             Object result = receiver.getName().startsWith("on")
                     ? null
                     : answer(receiver, given == null ? targets.get(targets.size() - 1) : given[0]);
@@ -157,7 +156,10 @@ final class Caller {
             return edited;
         } else if (given instanceof OpCrdt && receiver.getName().matches("update|accept")) {
             return callAny(given, Methods::makesOperation, true);
-        } else if (given instanceof Crdt || given instanceof OpCrdt || given instanceof Handle) {
+        } else if (given instanceof Crdt
+                || given instanceof OpCrdt
+                || given instanceof Handle
+                || given instanceof ReadableTree) {
             String result = Shown.of(callInside(given));
             callbacks.add("got " + result);
             return result;

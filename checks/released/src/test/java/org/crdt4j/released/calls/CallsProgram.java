@@ -4,6 +4,7 @@ package org.crdt4j.released.calls;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,16 +26,14 @@ import org.crdt4j.events.Stock;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.StageRegister;
-import org.crdt4j.register.Stages;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.sketch.BloomFilter;
 
-/** Has a subject for each type of the API, so that the types of a new release join by themselves. */
+/** Has a subject for each type of the API, so that the types of a new release join by themselves. {@link Lookups} has the handles that take parameters. */
 public final class CallsProgram implements AnyCalls {
     static final String NAME = "x";
-    private static final Pattern HANDLE = Pattern.compile(".*\\.ReplicaObjects#(\\w+)\\(Ljava/lang/String;\\)");
     private static final Pattern TYPE = Pattern.compile("(.*\\.(\\w+))#type\\(\\)");
     private static final Pattern IN_COLUMNS =
             Pattern.compile("(AddWins|RemoveWins|TwoPhase)Set|PnCounter|MultiMap|.*WinsFlag");
@@ -42,6 +41,7 @@ public final class CallsProgram implements AnyCalls {
     private final Map<String, Function<Dice, Pair>> subjects = new TreeMap<>();
     private final Map<String, Function<VariedDice, Pair>> varied = new TreeMap<>();
     private final List<String> callbacks = new ArrayList<>();
+    private final Set<Method> lookups = new HashSet<>();
     private Methods methods;
     private Methods variedMethods;
 
@@ -51,6 +51,12 @@ public final class CallsProgram implements AnyCalls {
         variedMethods = new Methods(api, true);
         varied.clear();
         subjects.clear();
+        lookups.clear();
+        for (Method method : ReplicaObjects.class.getMethods()) {
+            if (api.contains(ReplicaObjects.class.getName() + "#" + Methods.signatureOf(method))) {
+                Lookups.of(method).ifPresent(lookup -> addLookup(subjectOf(method), method, lookup));
+            }
+        }
         for (String method : api) {
             try {
                 addSubjectOf(method);
@@ -69,18 +75,28 @@ public final class CallsProgram implements AnyCalls {
                 .toList();
     }
 
+    /** Returns the methods of {@link ReplicaObjects} that the subjects call. */
+    Set<Method> lookups() {
+        return lookups;
+    }
+
+    /* The subjects named "record" write records to a document. */
+    private static String subjectOf(Method lookup) {
+        return switch (lookup.getName()) {
+            case "record" -> "one record";
+            case "distinctCount" -> "distinctCount" + (lookup.getParameterCount() > 1 ? " with a precision" : "");
+            default -> lookup.getName();
+        };
+    }
+
     private void addAlias(String alias, String subject) {
         subjects.put(alias, subjects.get(subject));
         varied.put(alias, varied.get(subject));
     }
 
     private void addSubjectOf(String method) throws ReflectiveOperationException {
-        Matcher handle = HANDLE.matcher(method);
         Matcher type = TYPE.matcher(method);
-        if (handle.matches()) {
-            Method lookup = ReplicaObjects.class.getMethod(handle.group(1), String.class);
-            addHandle(handle.group(1), replica -> Methods.invoke(lookup, replica, NAME));
-        } else if (type.matches()) {
+        if (type.matches()) {
             Class<?> owner = Class.forName(type.group(1));
             if (Mergeable.class.isAssignableFrom(owner)) {
                 addPlain(type.group(2), (CrdtType<?, ?, ?>)
@@ -94,15 +110,11 @@ public final class CallsProgram implements AnyCalls {
     private void addSubjectsWithParameters() {
         Lateness lateness = Lateness.of(Duration.ofHours(1));
         Duration keep = Duration.ofHours(3);
-        Stages stages = Stages.builder().path("a", "b", "c").build();
-        addHandle("Cases", replica -> Cases.of(replica, NAME, lateness, keep));
-        addHandle("Stock", replica -> Stock.of(replica, NAME, lateness, keep));
-        addHandle("Feed", replica -> Feed.of(replica, NAME, lateness, keep));
-        addHandle("LatestValues", replica -> LatestValues.of(replica, NAME, lateness, keep));
-        addHandle("stageRegister", replica -> replica.stageRegister(NAME, "letters", stages));
-        addHandle("bloomFilter", replica -> replica.bloomFilter(NAME, 10, 0.1));
-        addHandle("mapOf", replica -> replica.mapOf(NAME, AddWinsSet.type()));
-        addPlain("StageRegister", StageRegister.type(stages));
+        addHandle("Cases", (replica, _) -> Cases.of(replica, NAME, lateness, keep));
+        addHandle("Stock", (replica, _) -> Stock.of(replica, NAME, lateness, keep));
+        addHandle("Feed", (replica, _) -> Feed.of(replica, NAME, lateness, keep));
+        addHandle("LatestValues", (replica, _) -> LatestValues.of(replica, NAME, lateness, keep));
+        addPlain("StageRegister", StageRegister.type(Lookups.STAGES));
         addPlain("BloomFilter", BloomFilter.type(10, 0.1));
         addPlain("ObservedRemoveMap", ObservedRemoveMap.of(LastWriterWinsRegister.type()));
         varied.put(
@@ -112,9 +124,14 @@ public final class CallsProgram implements AnyCalls {
                 dice -> new StoredPair(dice, replica -> replica.mapOf(NAME, Text.type()), callbacks));
     }
 
-    private void addHandle(String name, Function<ReplicaObjects, Object> lookup) {
-        subjects.put("handle " + name, dice -> new Pair.Handles(dice, lookup));
-        varied.put("handle " + name, dice -> new StoredPair(dice, lookup, callbacks));
+    private void addLookup(String name, Method method, Lookups.Lookup lookup) {
+        lookups.add(method);
+        addHandle(name, lookup);
+    }
+
+    private void addHandle(String name, Lookups.Lookup lookup) {
+        subjects.put("handle " + name, dice -> new Pair.Handles(dice, objects -> lookup.in(objects, dice)));
+        varied.put("handle " + name, dice -> new StoredPair(dice, objects -> lookup.in(objects, dice), callbacks));
     }
 
     private void addPlain(String name, CrdtType<?, ?, ?> type) {
@@ -126,9 +143,11 @@ public final class CallsProgram implements AnyCalls {
     }
 
     @SuppressWarnings("unchecked") // the type parameters only have to agree with each other
-    private <T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> void addOperations(String name, Object found) {
+    private <T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> void addOperations(String name, Object found)
+            throws NoSuchMethodException {
         OpType<T, O, S> type = (OpType<T, O, S>) found;
-        addHandle(name, replica -> replica.operations(NAME, type));
+        Method operations = ReplicaObjects.class.getMethod("operations", String.class, OpType.class);
+        addLookup(name, operations, Lookups.with(operations, type));
         subjects.put("plain " + name, dice -> new Pair.Operations<T, O>(dice, type::create));
         varied.put("plain " + name, dice -> new EncodedPair<>(dice, type, callbacks));
     }

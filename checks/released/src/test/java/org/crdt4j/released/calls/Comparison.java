@@ -44,6 +44,10 @@ public final class Comparison {
             "handle Stock",
             4,
             "plain MovableTree",
+            4,
+            "handle table",
+            4,
+            "handle tree",
             4);
 
     private Comparison() {}
@@ -90,7 +94,7 @@ public final class Comparison {
         if (!subject.startsWith(AnyCalls.VARIED)) {
             return WEIGHTS.getOrDefault(subject, 1);
         }
-        if (subject.matches(".*(record|Tree|Stock|xpiringMap|plain LastWriterWinsMap)")) {
+        if (subject.matches(".*(record|table|[tT]ree|Stock|xpiringMap|plain LastWriterWinsMap)")) {
             return 6;
         }
         return subject.matches(VariedDice.SINGLE_VALUES + "|.* (handle Op|column ).*") ? 1 : 2;
@@ -98,19 +102,8 @@ public final class Comparison {
 
     private static List<Difference> inHistory(
             String subject, int seed, List<Map<String, String>> older, List<Map<String, String>> newer) {
-        List<Difference> found = fromStep(0, subject, seed, older, newer);
-        if (!found.isEmpty() && StoredLayouts.haveOtherNumbers(found.getLast())) {
-            int step = found.getLast().steps().size() - 1;
-            found.addAll(fromStep(
-                    step, subject, seed, StoredLayouts.withoutNumbers(older), StoredLayouts.withoutNumbers(newer)));
-        }
-        return found;
-    }
-
-    private static List<Difference> fromStep(
-            int first, String subject, int seed, List<Map<String, String>> older, List<Map<String, String>> newer) {
         List<Difference> found = new ArrayList<>();
-        for (int step = first; step < older.size(); step++) {
+        for (int step = 0; step < older.size(); step++) {
             Map<String, String> was = older.get(step);
             Map<String, String> is = newer.get(step);
             if (!was.equals(is)) {

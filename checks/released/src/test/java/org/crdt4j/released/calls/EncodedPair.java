@@ -49,8 +49,7 @@ final class EncodedPair<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> implem
     @SuppressWarnings("unchecked") // the replica of that side has made the operation
     public void send(int side, Tagged<?> operation) {
         byte[] message = replicas.get(side).encode((Tagged<O>) operation);
-        boolean describesClasses = message[0] == 2; // the last release leaves them out
-        callbacks.add("encoded " + HexFormat.of().formatHex(describesClasses ? SavedPair.messageIn(message) : message));
+        callbacks.add("encoded " + HexFormat.of().formatHex(message));
         unsent.get(side).add(message);
     }
 

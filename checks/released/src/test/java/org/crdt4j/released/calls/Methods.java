@@ -19,10 +19,11 @@ import org.crdt4j.events.Arrival;
 final class Methods {
     /* These depend on hash codes or random identities, or belong to the exchange, which a pair does itself. */
     private static final Pattern LEFT_OUT = Pattern.compile(
-            "hashCode|toString|fork|crdtType|observe|reportDeletion|validate|join|receive.*|takeUnsent|save|spliterator|parallelStream");
+            "hashCode|toString|fork|crdtType|observe|reportDeletion|validate|join|receive.*|takeUnsent|spliterator|parallelStream");
 
     private static final Pattern OPERATION = Pattern.compile(".*Operation|Add|Assign");
-    private static final Pattern WRITE = Pattern.compile("(add|put|set|update|order|upkeep|undo|remove).*|at|accept");
+    private static final Pattern WRITE =
+            Pattern.compile("(add|put|set|update|order|upkeep|undo|remove).*|at|accept|create|save");
 
     private final Set<String> api;
     private final boolean isVaried;
@@ -40,6 +41,7 @@ final class Methods {
             for (Method method : type.getMethods()) {
                 if (!Modifier.isStatic(method.getModifiers())
                         && !LEFT_OUT.matcher(method.getName()).matches()
+                        && !savesBytes(method)
                         && !waits(method)
                         && isReleased(type, signatureOf(method))) {
                     Method declared = withGenericTypes(type, method);
@@ -52,6 +54,10 @@ final class Methods {
         });
     }
 
+    private static boolean savesBytes(Method method) {
+        return method.getName().equals("save") && method.getReturnType() == byte[].class;
+    }
+
     private static boolean waits(Method method) {
         return List.of(method.getExceptionTypes()).contains(InterruptedException.class);
     }
@@ -59,12 +65,7 @@ final class Methods {
     static String signatureOf(Method method) {
         return Stream.of(method.getParameterTypes())
                 .map(Class::descriptorString)
-                .collect(Collectors.joining("", releasedName(method) + "(", ")"));
-    }
-
-    /** Returns the name that a method has in the last release. */
-    static String releasedName(Method method) {
-        return method.getName().equals("updateOrCreate") ? "update" : method.getName();
+                .collect(Collectors.joining("", method.getName() + "(", ")"));
     }
 
     /* A method may have moved to another supertype since its release. */

@@ -15,12 +15,10 @@ import org.crdt4j.crdt.Mergeable;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Tagged;
-import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.released.AnyRelease;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
-import org.crdt4j.replica.ReplicatedExpiringMap;
 
 /** Two replicas of one object, on the sides 0 and 1. */
 interface Pair extends AutoCloseable {
@@ -63,20 +61,6 @@ interface Pair extends AutoCloseable {
 
     @Override
     default void close() {}
-
-    /**
-     * Returns an object after the calls that the manual of the last release demands before an expiring map is read or saved. Without them,
-     * that release shows the entries whose leases have ended.
-     */
-    static Object expired(Object object) {
-        if (object instanceof ExpiringMap<?, ?> plain) {
-            AnyRelease.expire(plain);
-            plain.removeExpired();
-        } else if (object instanceof ReplicatedExpiringMap<?, ?> handle) {
-            AnyRelease.expire(handle);
-        }
-        return object;
-    }
 
     /** Objects in two instances of {@link Replica}. */
     final class Handles implements Pair {

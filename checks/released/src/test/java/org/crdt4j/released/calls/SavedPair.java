@@ -62,7 +62,7 @@ final class SavedPair implements Pair {
             case 2 -> merge(receiver, codec.column(type, "table").merge(codec.save(receiver), codec.save(sender)));
             default -> merge(receiver, codec.save(sender));
         }
-        Object value = ((Crdt<?, ?>) Pair.expired(object(side))).value();
+        Object value = object(side).value();
         if ((value instanceof Map<?, ?> map ? map.keySet() : value) instanceof Set<?> elements) {
             callbacks.add("order " + Shown.of(elements.iterator()));
         }
@@ -82,7 +82,7 @@ final class SavedPair implements Pair {
         byte[] saved = codec.save(objects.get(side));
         backups.add(saved);
         return switch (dice.below(6)) {
-            case 0 -> List.of("load", Pair.expired(codec.load(type, saved)));
+            case 0 -> List.of("load", codec.load(type, saved));
             case 1 -> List.of("merge a backup", codec.mergeInto(objects.get(side), dice.oneOf(backups)));
             case 2 ->
                 List.of(

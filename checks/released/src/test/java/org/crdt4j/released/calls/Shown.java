@@ -65,22 +65,11 @@ final class Shown {
         } else if (value instanceof Object[] items) {
             return of(Arrays.asList(items));
         } else if (value instanceof Record) {
-            return releasedName(value.getClass())
+            return value.getClass().getSimpleName()
                     + of(ACCESSORS.get(value.getClass()).stream().map(part -> Methods.invoke(part, value)));
         }
-        String text = value instanceof byte[] bytes
-                ? Arrays.toString(bytes)
-                : String.valueOf(value).replace("KeyedStore[", "KeyStore[");
+        String text = value instanceof byte[] bytes ? Arrays.toString(bytes) : String.valueOf(value);
         return text.contains("@") && IDENTITY.matcher(text).matches() ? "an object" : text;
-    }
-
-    private static String releasedName(Class<?> type) {
-        return switch (type.getSimpleName()) {
-            case "FieldName" -> "Field";
-            case "FieldPath" -> "Path";
-            case "KeyedStore" -> "KeyStore";
-            default -> type.getSimpleName();
-        };
     }
 
     /** Describes the result of a call, or the class of its exception. The wording of a message is not promised. */

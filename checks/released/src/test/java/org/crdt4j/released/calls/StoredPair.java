@@ -25,7 +25,7 @@ import org.crdt4j.replica.Storage;
 /** Objects in two replicas with storages and random settings, which use each way to exchange changes. */
 final class StoredPair implements Pair {
     /** Stands among the callbacks of the first step if the replicas have a time to live. */
-    static final String EXPIRES = "timeToLive";
+    private static final String EXPIRES = "timeToLive";
 
     private static final List<String> PREFIXES = List.of("", CallsProgram.NAME, "other");
     private static final Limits SMALL =

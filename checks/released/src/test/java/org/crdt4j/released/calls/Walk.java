@@ -16,9 +16,12 @@ import org.crdt4j.events.Feed;
 import org.crdt4j.events.LatestValues;
 import org.crdt4j.events.Stock;
 import org.crdt4j.op.OpReplica;
-import org.crdt4j.released.AnyRelease;
 import org.crdt4j.replica.Handle;
+import org.crdt4j.replica.HandleInternals;
 import org.crdt4j.replica.ReplicatedDocument;
+import org.crdt4j.replica.ReplicatedObject;
+import org.crdt4j.replica.ReplicatedRecord;
+import org.crdt4j.replica.ReplicatedTable;
 import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.sequence.Text;
 
@@ -39,7 +42,7 @@ final class Walk {
     private final List<Map<String, String>> steps = new ArrayList<>();
 
     Walk(String subject, Pair pair, Dice dice, Methods methods, List<String> callbacks) {
-        isRecord = subject.endsWith(" record");
+        isRecord = subject.matches(".*(handle|plain) record");
         isForm = subject.endsWith(" form");
         fillsInSteps =
                 isForm || subject.matches(".* (text|richText|Text|RichText|record|[dD]ocument|OpLastWriterWinsMap)");
@@ -57,8 +60,6 @@ final class Walk {
         steps.add(stepWith("nothing"));
         for (int left = dice.steps(); left > 0; left--) {
             dice.advance();
-            Pair.expired(pair.object(0));
-            Pair.expired(pair.object(1));
             int side = dice.oneIn(3) ? 1 : 0;
             calls.add("at " + side);
             steps.add(stepWith(Shown.resultOf(() -> act(side))));
@@ -184,9 +185,11 @@ final class Walk {
 
     /* A record shows a change in place even if it was not stored, so the stored fields are read too. */
     private Object read(int side) {
-        Object object = Pair.expired(pair.object(side));
+        Object object = pair.object(side);
         Object value = valueOf(object);
-        Object form = value;
+        // The value of a table or a tree ends with its records by ID.
+        boolean hasTable = object instanceof ReplicatedTable || object instanceof TreeOfRecords;
+        Object form = hasTable ? ((List<?>) value).getLast() : value;
         if (isRecord) {
             Class<? extends Record> type = dice.emptyRecord().getClass().asSubclass(Record.class);
             form = object instanceof Document plain ? plain.read(type) : ((ReplicatedDocument) object).read(type);
@@ -197,7 +200,15 @@ final class Walk {
 
     private static Object valueOf(Object object) {
         if (object instanceof Handle<?, ?> handle) {
-            return AnyRelease.current(handle);
+            return HandleInternals.current(handle);
+        } else if (object instanceof ReplicatedObject<?, ?, ?> any) {
+            return any.read(Shown::of);
+        } else if (object instanceof ReplicatedRecord<?> record) {
+            return record.find();
+        } else if (object instanceof ReplicatedTable<?, ?> table) {
+            return List.of(table.ids(), table.snapshot());
+        } else if (object instanceof TreeOfRecords both) {
+            return List.of(both.nodes(), both.table().snapshot());
         } else if (object instanceof OpReplica<?, ?> replica) {
             return replica.object().value();
         } else if (object instanceof Cases<?> cases) {

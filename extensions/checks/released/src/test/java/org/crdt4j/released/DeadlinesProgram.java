@@ -8,10 +8,7 @@ import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesBuilder;
 
-/**
- * Wrote the file in each {@code VERSION-deadlines.zip}, with the jars of that release. It was started like {@link DevicesProgram}, with the path of
- * the SQLite file. Each space has a deadline, and is not opened again.
- */
+/** Writes the SQLite file of each {@code VERSION-deadlines.zip}, for the {@link Recorder}. Each space has a deadline, and is not opened again. */
 final class DeadlinesProgram {
     private static final Instant START = Instant.parse("2021-01-01T00:00:00Z");
 

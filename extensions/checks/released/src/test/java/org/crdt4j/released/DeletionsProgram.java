@@ -15,10 +15,9 @@ import org.crdt4j.yjs.YDocument;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * Wrote the replica and the SQLite database in each {@code VERSION-deletions.zip}, with the jars of that release: {@code java -cp <released
- * jars>:<test classes>:<their dependencies> org.crdt4j.released.DeletionsProgram DIRECTORY URL}. Since 1.4.0 it also writes to the empty
- * PostgreSQL schema of the URL, and {@code tables.sql} is the output of {@code pg_dump --inserts} without the schema. All have the records of
- * deleted documents. The constants describe recorded data, so never change them.
+ * Writes the replica and the SQLite database of each {@code VERSION-deletions.zip} into a directory, for the {@link Recorder}. It also writes to
+ * the empty PostgreSQL schema of a URL, whose dump is {@code tables.sql} since 1.4.0. All have the records of deleted documents. The constants
+ * describe recorded data, so never change them.
  */
 final class DeletionsProgram {
     static final YDocument ANN = written(1, "by Ann");

@@ -20,12 +20,7 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.SocketSession;
 
-/**
- * Wrote the files in each {@code VERSION-devices.zip}, with the classes of that release: {@code faketime -f -6y java -cp <released jars>:<test
- * classes>:<their dependencies> org.crdt4j.released.DevicesProgram DIRECTORY}. The clock was set back so that the recorded times
- * are in the past on every machine that runs the tests. The JVM needs {@code FAKETIME_DONT_FAKE_MONOTONIC=1} and {@code
- * FAKETIME_FORCE_MONOTONIC_FIX=0} for its timed waits.
- */
+/** Writes the files of each {@code VERSION-devices.zip} into a directory, for the {@link Recorder}. */
 final class DevicesProgram {
     private final JobsApp app;
     private final Spaces server;

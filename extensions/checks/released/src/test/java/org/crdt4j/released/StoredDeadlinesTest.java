@@ -17,17 +17,13 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the file that {@link DeadlinesProgram} wrote with the jars of a release; never change it. */
 @ParameterizedClass
-@ValueSource(
-        strings = {
-            "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"
-        })
+@EnumSource(value = ReleasedVersion.class, from = "V0_5_0")
 final class StoredDeadlinesTest {
     @Parameter
-    String release;
+    ReleasedVersion release;
 
     @ParameterizedTest
     @EnumSource
@@ -41,7 +37,7 @@ final class StoredDeadlinesTest {
         checkExpiry(
                 SqliteOrigin.UPGRADED_IN_PLACE,
                 directory,
-                shop -> (release.equals("0.5.0") ? shop.takeOverExpiry("") : shop)
+                shop -> (release == ReleasedVersion.V0_5_0 ? shop.takeOverExpiry("") : shop)
                         .timeToLive("draft", Duration.ofDays(1))
                         .forgetAfter(Duration.ofDays(90)));
     }

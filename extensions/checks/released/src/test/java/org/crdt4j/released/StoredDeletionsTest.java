@@ -22,7 +22,7 @@ import org.crdt4j.yjs.YDocument;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Opens the files that {@link DeletionsProgram} wrote with the jars of a release; never change them. If this test fails, a browser can bring
@@ -34,8 +34,8 @@ final class StoredDeletionsTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.3.0", "1.4.0", "2.0.0"})
-    void recordsInAReplica_refuseTheOldCopies(String release) throws IOException {
+    @EnumSource(from = "V1_3_0")
+    void recordsInAReplica_refuseTheOldCopies(ReleasedVersion release) throws IOException {
         Recordings.unzip(release + "-deletions.zip", directory);
         try (Replica replica = DeletionsProgram.openReplica(directory);
                 YServer server = YServer.builder(replica).start()) {
@@ -47,8 +47,8 @@ final class StoredDeletionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.3.0", "1.4.0", "2.0.0"})
-    void recordsInSqlite_refuseTheOldCopies(String release) throws IOException {
+    @EnumSource(from = "V1_3_0")
+    void recordsInSqlite_refuseTheOldCopies(ReleasedVersion release) throws IOException {
         Recordings.unzip(release + "-deletions.zip", directory);
         try (Spaces spaces = DeletionsProgram.openSpaces(directory);
                 YServer server = YServer.builder(spaces).start()) {
@@ -58,8 +58,8 @@ final class StoredDeletionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.4.0", "2.0.0"})
-    void recordsInPostgres_refuseTheOldCopies(String release) throws IOException {
+    @EnumSource(from = "V1_4_0")
+    void recordsInPostgres_refuseTheOldCopies(ReleasedVersion release) throws IOException {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         Recordings.unzip(release + "-deletions.zip", directory);
         String url = PostgresCluster.shared().newSchema();

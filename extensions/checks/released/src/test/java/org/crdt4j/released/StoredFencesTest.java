@@ -21,7 +21,7 @@ import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncReason;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The server of {@link DevicesProgram} has refused an upload of Cyd. Its fence has 16 bytes: the time of the refusal, and a random number. */
 final class StoredFencesTest {
@@ -31,8 +31,8 @@ final class StoredFencesTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.2.0", "1.3.0", "1.4.0", "2.0.0"})
-    void serverAcceptsAndRefusesUploads_andTheFenceGetsALaterTime(String release) throws IOException {
+    @EnumSource(from = "V1_2_0")
+    void serverAcceptsAndRefusesUploads_andTheFenceGetsALaterTime(ReleasedVersion release) throws IOException {
         Recordings.unzip(release + "-devices.zip", directory);
         Instant recorded = timeOfTheFence();
         assertTrue(recorded.toString().startsWith("2021-01"), recorded.toString());

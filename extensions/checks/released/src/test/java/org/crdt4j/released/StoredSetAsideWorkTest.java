@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The work that a device of a release has taken out of its spaces stays readable. Only revoked work is sent, and only when access returns. */
 final class StoredSetAsideWorkTest extends StoredDeviceCases {
+    /* The later releases were recorded on the day of the Recorder. */
     private static final Map<ReleasedVersion, Instant> DAY_OF_RECORDING = Map.ofEntries(
             Map.entry(ReleasedVersion.V0_4_0, Instant.parse("2020-12-29T00:00:00Z")),
             Map.entry(ReleasedVersion.V0_5_0, Instant.parse("2020-12-30T00:00:00Z")),
@@ -35,8 +37,7 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
             Map.entry(ReleasedVersion.V1_1_0, Instant.parse("2021-01-04T00:00:00Z")),
             Map.entry(ReleasedVersion.V1_2_0, Instant.parse("2021-01-05T00:00:00Z")),
             Map.entry(ReleasedVersion.V1_3_0, Instant.parse("2021-01-05T00:00:00Z")),
-            Map.entry(ReleasedVersion.V1_4_0, Instant.parse("2021-01-06T00:00:00Z")),
-            Map.entry(ReleasedVersion.V2_0_0, Instant.parse("2021-01-10T00:00:00Z")));
+            Map.entry(ReleasedVersion.V1_4_0, Instant.parse("2021-01-06T00:00:00Z")));
 
     @Test
     void refusedWork_isReadable_andIsNotSentToAServerWithoutTheRule() throws Exception {
@@ -64,7 +65,9 @@ final class StoredSetAsideWorkTest extends StoredDeviceCases {
 
         SetAsideWork work = onlyWork(space, RULE, "job/1", "discounts", "tags", "notes");
         assertEquals("clients cannot change 'price' of 'job/1'", work.reason().message());
-        assertEquals(DAY_OF_RECORDING.get(release), work.time().truncatedTo(ChronoUnit.DAYS));
+        Instant usualDay = Recorder.DAY_IN_THE_PAST.atStartOfDay(ZoneOffset.UTC).toInstant();
+        assertEquals(
+                DAY_OF_RECORDING.getOrDefault(release, usualDay), work.time().truncatedTo(ChronoUnit.DAYS));
         ReplicaObjects refused = work.read();
         assertEquals(Map.of("price", 1L), refused.document("job/1").toMap());
         assertEquals(5, refused.counter("discounts").value());

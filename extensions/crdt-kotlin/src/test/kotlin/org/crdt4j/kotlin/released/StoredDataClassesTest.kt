@@ -7,6 +7,7 @@ import kotlin.time.Duration
 import kotlin.time.Duration.Companion.minutes
 import org.crdt4j.kotlin.read
 import org.crdt4j.kotlin.updateOrCreate
+import org.crdt4j.released.ReleasedVersion
 import org.crdt4j.replica.Replica
 import org.junit.jupiter.api.AfterEach
 import org.junit.jupiter.api.Assertions.assertEquals
@@ -14,15 +15,15 @@ import org.junit.jupiter.api.BeforeEach
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.io.TempDir
 import org.junit.jupiter.params.ParameterizedClass
-import org.junit.jupiter.params.provider.ValueSource
+import org.junit.jupiter.params.provider.EnumSource
 
 /**
  * Data classes that a release has stored are read with equal values, and can be changed. `StoringProgram.kt` wrote the export with the released
  * jars; never change it. If this test fails, users lose data.
  */
 @ParameterizedClass
-@ValueSource(strings = ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"])
-class StoredDataClassesTest(private val release: String) {
+@EnumSource(ReleasedVersion::class, from = "V0_4_0")
+class StoredDataClassesTest(private val release: ReleasedVersion) {
     private val replica = Replica.builder("today").codec(CODEC).open()
 
     @BeforeEach

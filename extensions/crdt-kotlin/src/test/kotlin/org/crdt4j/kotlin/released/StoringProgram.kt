@@ -6,10 +6,7 @@ import java.time.Instant
 import org.crdt4j.kotlin.write
 import org.crdt4j.replica.Replica
 
-/**
- * Wrote each export `VERSION-kotlin.bin` in the test resources, with the jars of that release: `java -cp <released jars>:<test
- * classes>:<kotlin-stdlib, kryo5, hash4j> org.crdt4j.kotlin.released.StoringProgramKt FILE`.
- */
+/** Writes each export `VERSION-kotlin.bin` of the test resources to the given file, for [DataClassesRecordingsTest]. */
 fun main(arguments: Array<String>) {
     Replica.builder("phone").codec(CODEC).time { Instant.parse("2020-01-01T00:00:00Z") }.open().use { replica ->
         writeDocuments(replica)

@@ -20,6 +20,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.crdt4j.house.Scale;
 import org.crdt4j.jdbc.testing.PostgresCluster;
+import org.crdt4j.released.ReleasedVersion;
 import org.crdt4j.testing.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +74,7 @@ final class StoredServiceTest {
 
     /* Short of a full build, the older releases take turns with the two databases. */
     static Stream<String> recordings() {
-        List<String> releases = List.of("0.10.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0");
+        List<ReleasedVersion> releases = ReleasedVersion.since(ReleasedVersion.V0_10_0);
         List<String> databases = List.of("sqlite", "postgresql");
         return releases.stream()
                 .flatMap(release -> databases.stream()

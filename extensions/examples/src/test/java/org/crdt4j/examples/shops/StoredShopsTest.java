@@ -15,9 +15,10 @@ import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.crdt4j.examples.service.Event;
 import org.crdt4j.jdbc.testing.PostgresCluster;
+import org.crdt4j.released.ReleasedVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The many shops go on with the tables that a release has left. {@link #main} wrote them with the examples of that release, and the file is
@@ -50,8 +51,8 @@ final class StoredShopsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "2.0.0"})
-    void openOrdersAreShipped_andNoLetterIsSentTwice(String release) throws Exception {
+    @EnumSource(from = "V1_0_0")
+    void openOrdersAreShipped_andNoLetterIsSentTwice(ReleasedVersion release) throws Exception {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
         String url = PostgresCluster.shared().newSchema();
         try (InputStream dump = new GZIPInputStream(getClass().getResourceAsStream(release + "-tables.sql.gz"))) {
