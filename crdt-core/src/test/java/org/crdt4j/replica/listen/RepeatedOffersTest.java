@@ -6,8 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,12 +87,51 @@ final class RepeatedOffersTest {
     void busyExecutor_getsFewTasks_andEachChangeIsHeardOnce() {
         executor = queued::add;
         write(600);
-        assertEquals(11, queued.size());
+        assertEquals(2, queued.size());
 
         executor = Runnable::run;
         queued.forEach(Runnable::run);
 
         assertEquals(written, heard);
+    }
+
+    @Test
+    void executorThatStaysBusy_getsATaskAMinute() {
+        executor = queued::add;
+        for (int second = 0; second < 600; second++) {
+            write(1);
+            now += Duration.ofSeconds(1).toNanos();
+        }
+
+        assertEquals(16, queued.size());
+    }
+
+    @Test
+    void busyPool_hasOneTaskOfTheReplica_andKeepsThoseOfTheApplication() {
+        CompletableFuture<Boolean> free = new CompletableFuture<>();
+        Runnable own = () -> {};
+        BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(3);
+        try (var pool = new ThreadPoolExecutor(
+                        1, 1, 0, TimeUnit.SECONDS, queue, new ThreadPoolExecutor.DiscardOldestPolicy());
+                Replica busy = Replica.builder("us")
+                        .ticker(() -> now)
+                        .listenerExecutor(pool)
+                        .open()) {
+            try {
+                pool.execute(free::join);
+                pool.execute(own);
+                busy.counter("visits").onChange(_ -> {});
+                for (int second = 0; second < 600; second++) {
+                    busy.counter("visits").increment();
+                    now += Duration.ofSeconds(1).toNanos();
+                }
+
+                assertEquals(2, queue.size());
+                assertEquals(own, queue.peek());
+            } finally {
+                free.complete(true);
+            }
+        }
     }
 
     @Test
