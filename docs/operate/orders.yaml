@@ -68,12 +68,14 @@ spec:
             httpGet:
               path: /actuator/health/liveness
               port: 8080
-            failureThreshold: 60 # 120 s; keep it well above crdt4j.node.catch-up-timeout
+            failureThreshold: 43200 # a day; the application ends its start itself if the initial sync stalls
             periodSeconds: 2
+            timeoutSeconds: 10
           livenessProbe:
             httpGet:
               path: /actuator/health/liveness
               port: 8080
+            timeoutSeconds: 10
           readinessProbe:
             httpGet:
               path: /actuator/health/readiness

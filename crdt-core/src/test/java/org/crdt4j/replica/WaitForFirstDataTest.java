@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -65,6 +66,10 @@ final class WaitForFirstDataTest {
                 () -> replica.set("set").remove("element"),
                 () -> replica.set("set").delete(),
                 () -> replica.map("map").clear(),
+                () -> replica.set("set").clear(),
+                () -> replica.list("list").add("item"),
+                () -> replica.flag("flag").disable(),
+                () -> replica.disableWinsFlag("guarded").enable(),
                 () -> replica.expiringMap("leases").renew("key"));
         for (int index = 0; index < calls.size(); index++) {
             waits = 0;
@@ -85,10 +90,39 @@ final class WaitForFirstDataTest {
         replica.counter("counter").increment();
         replica.pnCounter("pn").increment();
         replica.register("register").assign(1);
+        replica.flag("flag").enable();
+        replica.disableWinsFlag("guarded").disable();
+        replica.growOnlyFlag("done").enable();
         replica.expiringMap("leases").put("key", 1, Duration.ofMinutes(1));
 
         assertEquals(0, waits);
         assertEquals(0, replica.stats().listenerFailures());
+    }
+
+    @Test
+    void whatAProbeAsks_doesNotWait() {
+        assertEquals(0, replica.stats().objects());
+        assertEquals(List.of(), replica.unreadable());
+        assertTrue(replica.storageFailure().isEmpty() && replica.catchUp().isEmpty());
+
+        assertEquals(0, waits);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3_000_000})
+    void dataCountsAsProgress_onlyWhenItComesForTheFirstTime(int length) {
+        try (Replica peer = Replica.builder("peer").open()) {
+            peer.text("text").append("x".repeat(length));
+            List<byte[]> answer = new ArrayList<>();
+            peer.messagesSince(replica.version()).forEachRemaining(answer::add);
+
+            answer.forEach(replica::receive);
+            long arrivals = node.arrivals();
+            answer.forEach(replica::receive);
+
+            assertTrue(arrivals > length / 2_000_000, "each piece counts");
+            assertEquals(arrivals, node.arrivals());
+        }
     }
 
     @ParameterizedTest

@@ -11,7 +11,7 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.Refusal;
 
-/** The counters of a replica since it was opened. Guarded by the replica's lock, except for {@link #peerVersion}. */
+/** The counters of a replica since it was opened. Guarded by the replica's lock, except for {@link #peerVersion} and {@link #arrivals}. */
 public final class ReplicaCounters {
 
     /* by the ordinal of the metric */
@@ -22,6 +22,7 @@ public final class ReplicaCounters {
     /* only the last one, so that invented replicas cannot fill the memory */
     private volatile VersionVector peerVersion = VersionVector.empty();
     private long comparisons;
+    private volatile long arrivals;
 
     public void add(Metric what) {
         add(what, 1);
@@ -101,5 +102,16 @@ public final class ReplicaCounters {
             }
         });
         return Collections.unmodifiableMap(behind);
+    }
+
+    /** Notes that an answer has brought a new object, or a piece of a large one. */
+    public void noteArrival() {
+        long before = arrivals;
+        arrivals = before + 1;
+    }
+
+    /** Returns how often {@link #noteArrival} was called. Needs no lock. */
+    public long arrivals() {
+        return arrivals;
     }
 }

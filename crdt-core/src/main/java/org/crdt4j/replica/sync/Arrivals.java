@@ -5,13 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.BoundedMap;
 import org.crdt4j.replica.CatchUp;
 import org.crdt4j.replica.message.Message;
 
-/** Tracks the progress of large answers, for progress reports only. Guarded by the replica's lock. */
+/** Tracks the progress of large answers, for progress reports and the wait of the first reads. Guarded by the replica's lock. */
 public final class Arrivals {
 
     private static final int MAX_ANSWERS = 8;
+    private static final int MAX_LARGE_OBJECTS = 256;
 
     private static final class Arrival {
 
@@ -24,6 +26,9 @@ public final class Arrivals {
     }
 
     private final Map<Message.AnswerId, Arrival> arrivals = new LinkedHashMap<>();
+
+    /* the objects whose last piece has come, whether it was joined or refused */
+    private final Map<String, Boolean> ended = new BoundedMap<>(MAX_LARGE_OBJECTS);
 
     /** Records the start of a large answer. */
     void expect(Message.Outline outline) {
@@ -39,6 +44,12 @@ public final class Arrivals {
         if (arrival != null) {
             arrival.received = Math.min(arrival.received + objects, arrival.outline.objects());
         }
+    }
+
+    /** Records a piece, and returns whether its object has not been sent to its end before. */
+    boolean isNew(Message.Piece piece) {
+        String name = piece.row().name();
+        return piece.isLast() ? ended.put(name, true) == null : !ended.containsKey(name);
     }
 
     /** Returns the progress of the answer with the most objects received, among those that go beyond a version. */
