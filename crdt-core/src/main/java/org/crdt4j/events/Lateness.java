@@ -10,17 +10,10 @@ import java.util.Objects;
  *
  * <p>If you raise the lateness, older events are accepted again, and can change orders that were final.
  *
- * <p>After an outage that was longer than the lateness, consumers can catch up through a second handle with a longer one. Cases that have
- * timed out stay rejected, and oversold orders stay oversold. The timer therefore must not decide for a time that the consumers have not
- * reached:
+ * <p>Cases that have timed out stay rejected, and shipped orders stay shipped. So a timer must not decide for a time that the consumers have
+ * not reached, after an outage or a restore. {@link ConsumerProgress} gives that time, and a lateness that accepts their backlog.
  *
- * <ol>
- *   <li>Record the time at which all consumers last found their queues empty.
- *   <li>In the timer, read that time first, and then call {@code completeAsOf}. Go on only if that call has reached all nodes.
- *   <li>Pass the recorded time to {@link Cases#rejectOverdue} and {@link Stock#upkeep}, in place of the result of {@code completeAsOf}.
- * </ol>
- *
- * @param late how old an event may be, including the time for which your consumers can be down
+ * @param late how old an event may be. Without a {@link ConsumerProgress}, that includes the time for which your consumers can be down
  * @param ahead how far in the future an event may be; the clocks of the replicas must not differ by more either
  */
 public record Lateness(Duration late, Duration ahead) {

@@ -7,11 +7,12 @@
  * org.crdt4j.events.Lateness} decides whether it is recorded, and the {@link org.crdt4j.events.Arrival} tells the caller.
  * Any order and repetition of the recorded events gives the same result. A periodic call of {@code upkeep} forgets old
  * events and runs the due {@linkplain org.crdt4j.events.Action actions}. Memory stays flat without a setting of the replica.
+ * {@link org.crdt4j.events.ConsumerProgress} keeps the upkeep from deciding while events wait in a queue.
  *
  * <p>The upkeep drops data at all replicas, so it checks the clock. A device drops only by the time that its server has
  * told it. A node whose clock is far from those of its peers neither drops nor decides by the time, and logs that.
  *
- * <p>An instance is a handle of one named object. It holds no data, keeps no space or shard loaded, and need not be
+ * <p>An instance of the four classes is a handle of one named object. It holds no data, keeps no space or shard loaded, and need not be
  * closed. It uses the clock of the replica. A read-only view, such as a past version of a space, has no clock: it shows
  * all that the upkeep has not dropped, and nothing in it is overdue.
  * <p>The reasons for the design are in docs/internals/design/events.md.

@@ -7,32 +7,43 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.events.Action;
+import org.crdt4j.events.ConsumerProgress;
 import org.crdt4j.events.Lateness;
 import org.crdt4j.events.Stock;
 import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.replica.Replica;
 
 /** The consumer and the timer's task of a warehouse, which run at each of the nodes "eu" and "us". */
 final class WarehouseService {
 
     private static final System.Logger LOG = System.getLogger(WarehouseService.class.getName());
 
+    private static final Lateness LATENESS = Lateness.of(Duration.ofHours(1));
+    private static final Duration KEEP = Duration.ofDays(45);
+
     private final GossipNode node;
-    private final Stock stock;
+    private final Replica replica;
+    private final Duration timeout;
     private final Action<Object> outbox;
     private final Consumer<Event> deadLetters;
+    private final ConsumerProgress progress;
 
-    WarehouseService(GossipNode node, Action<Object> outbox, Consumer<Event> deadLetters) {
+    WarehouseService(GossipNode node, Duration timeout, Action<Object> outbox, Consumer<Event> deadLetters) {
         this.node = node;
-        this.stock = Stock.of(node.replica(), "stock", Lateness.of(Duration.ofHours(1)), Duration.ofDays(45))
-                .withShipments(outbox);
+        this.replica = node.replica();
+        this.timeout = timeout;
         this.outbox = outbox;
         this.deadLetters = deadLetters;
+        // snippet: events-progress
+        progress = ConsumerProgress.of(replica, "consumed", List.of("eu", "us"));
+        // end
     }
 
     // snippet: events-warehouse
     record Event(String type, String article, String id, int units, Instant time) {}
 
     void consume(Event e) { // acknowledge the event when this method has returned
+        var stock = Stock.of(replica, "stock", progress.extend(LATENESS), KEEP);
         var arrival = switch (e.type()) {
             case "delivery" -> stock.deliver(e.article(), e.id(), e.units(), e.time());
             case "order" ->
@@ -46,10 +57,14 @@ final class WarehouseService {
         }
     }
 
+    void foundQueueEmpty(Instant startOfPoll) {
+        progress.reached(startOfPoll);
+    }
+
     void settle() { // call this every few seconds
         try {
-            Instant complete = node.completeAsOf(List.of("eu", "us"), Duration.ofSeconds(10));
-            stock.upkeep(complete, outbox);
+            Instant complete = progress.completeAsOf(names -> node.completeAsOf(names, timeout));
+            Stock.of(replica, "stock", LATENESS, KEEP).withShipments(outbox).upkeep(complete, outbox);
         } catch (Throwable failure) { // an exception would end a scheduled task
             LOG.log(Level.WARNING, "The stock was not settled.", failure);
         }
@@ -57,6 +72,6 @@ final class WarehouseService {
     // end
 
     long available(String article) {
-        return stock.available(article);
+        return Stock.of(replica, "stock", LATENESS, KEEP).available(article);
     }
 }

@@ -38,11 +38,13 @@ final class WarehouseServiceTest {
                 GossipNode first = start(eu);
                 GossipNode second = start(us, first.address().toString())) {
             assertTrue(second.awaitPeers(1, WAIT));
-            var here = new WarehouseService(first, outbox, deadLetters::add);
-            var there = new WarehouseService(second, outbox, deadLetters::add);
+            var here = new WarehouseService(first, WAIT, outbox, deadLetters::add);
+            var there = new WarehouseService(second, WAIT, outbox, deadLetters::add);
             var delivery = new Event("delivery", "tea", "d-1", 5, NINE.minusSeconds(60));
             var tooLate = new Event("order", "tea", "o-0", 1, NINE.minus(Duration.ofHours(2)));
 
+            here.foundQueueEmpty(now);
+            there.foundQueueEmpty(now);
             here.consume(new Event("order", "tea", "o-2", 4, NINE));
             here.consume(new Event("cancellation", "tea", "o-3", 0, NINE.minusSeconds(10)));
             here.consume(delivery);
@@ -55,6 +57,8 @@ final class WarehouseServiceTest {
             assertEquals(Set.of(), keys);
 
             now = NINE.plus(Duration.ofHours(2));
+            here.foundQueueEmpty(now);
+            there.foundQueueEmpty(now);
             Await.until("both actions", () -> {
                 here.settle();
                 there.settle();

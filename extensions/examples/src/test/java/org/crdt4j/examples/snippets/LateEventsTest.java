@@ -149,11 +149,9 @@ final class LateEventsTest {
             us.catchUp(1, ofMinutes(2)).join();
             Runnable timer = () -> {
                 node.completeAsOf(List.of("eu", "us"), ofMinutes(2));
-                // snippet: events-timeout
                 Instant complete = node.completeAsOf(List.of("eu", "us"), ofSeconds(10)); // from a timer
                 payments.rejectOverdue(ofHours(2), complete); // rejects after 2 hours plus the lateness
                 payments.withRefunds(outbox).upkeep(outbox);
-                // end
             };
             now = start.plus(ofMinutes(175));
             timer.run();
