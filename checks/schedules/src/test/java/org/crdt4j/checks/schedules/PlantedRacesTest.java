@@ -52,7 +52,33 @@ class PlantedRacesTest {
                 "is not forced",
                 NET + "net/storage/JournalFile.java",
                 "forced = reached;",
-                "forced = written;");
+                "forced = written;"),
+        READ_IN_AN_UPDATE_USES_UP_ITS_NOTE(
+                "readInAnUpdate",
+                "shows no state that has existed",
+                CORE + "replica/index/TableImages.java",
+                "visibility.forEachClosed(entry -> note(entry.name()));",
+                ""),
+        CHANGE_BETWEEN_PORTIONS_IS_NOT_NOTED(
+                "indexInPortions",
+                "shows no state that has existed",
+                CORE + "replica/index/TableImage.java",
+                "if (layouts == null) {",
+                "if (layouts == null || scanned != null) {"),
+        PAGE_STAYS_QUEUED_DURING_ITS_READ(
+                "livePages",
+                "a page lacks the last change",
+                CORE + "replica/index/LivePages.java",
+                "now = index.get();",
+                "now; isQueued.set(true); now = index.get(); isQueued.set(false);"),
+        PAGE_BEGINS_BEFORE_ITS_SUBSCRIPTION(
+                "queuedPages",
+                "a page shows no state that has existed",
+                CORE + "replica/index/LivePages.java",
+                "if (!unserved.contains(page)) {",
+                "{"),
+        PAGE_IS_SHOWN_BEFORE_IT_IS_FORCED(
+                "durablePages", "is not forced", CORE + "replica/index/LivePages.java", "!journal.isForced()", "false");
 
         private final String scenario;
         private final String symptom;

@@ -44,9 +44,9 @@ final class Changes {
     private final Replica twin = Replicas.open(1);
     private final List<String> text = new ArrayList<>();
 
-    Changes(Random random) {
+    Changes(Random random, List<Kind<?>> choice) {
         hasEvents = random.nextInt(8) == 0;
-        kinds = List.of(pick(random, hasEvents ? Kinds.EVENTS : Kinds.ALL), pick(random, Kinds.ALL));
+        kinds = List.of(pick(random, hasEvents ? Kinds.EVENTS : choice), pick(random, choice));
         int filled = pick(random, Replicas.ARE_SMALL ? List.of(0, 2, 5) : List.of(0, 0, 2, 2, 80));
         text.add(kinds.get(0).name() + " and " + kinds.get(1).name() + " filled=" + filled);
         peer = Replicas.builder(2)

@@ -36,8 +36,8 @@ final class NodeScenarios {
     }
 
     /** A node joins while its seed makes transactions. It sees each one whole, and its listener hears each element once. */
-    static Plan joins(Random random) {
-        Kind<?> kind = pick(random, Kinds.ALL);
+    static Plan joins(Random random, List<Kind<?>> kinds) {
+        Kind<?> kind = pick(random, kinds);
         return new Plan(kind.name(), threads -> {
             InMemoryNetwork network = new InMemoryNetwork(new Random(1));
             try (Replica a = Replica.builder("a").open();

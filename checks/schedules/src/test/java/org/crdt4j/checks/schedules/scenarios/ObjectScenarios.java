@@ -33,8 +33,8 @@ final class ObjectScenarios {
     private ObjectScenarios() {}
 
     /** A reader is about to publish the value of an object while a writer changes it. The writer must read its own write. */
-    static Plan publish(Random random) {
-        Kind<?> kind = pick(random, Kinds.ALL);
+    static Plan publish(Random random, List<Kind<?>> kinds) {
+        Kind<?> kind = pick(random, kinds);
         Replica twin = Replicas.open(1);
         kind.in(twin, "x").write(0);
         kind.in(twin, "x").write(1001);
@@ -54,8 +54,8 @@ final class ObjectScenarios {
     }
 
     /** Three threads use a new name. A peer and a restart must then show what the replica shows, and no event is missing. */
-    static Plan firstUse(Random random) {
-        Kind<?> kind = pick(random, Kinds.ALL);
+    static Plan firstUse(Random random, List<Kind<?>> kinds) {
+        Kind<?> kind = pick(random, kinds);
         boolean sharesHandle = random.nextBoolean();
         List<byte[]> pushed =
                 Replicas.pushes(Replicas.open(2), peer -> kind.in(peer, "x").write(1004));
@@ -115,10 +115,11 @@ final class ObjectScenarios {
     }
 
     /** An object is deleted or expires, and is dropped, while an old handle writes and reads. */
-    static Plan oldHandle(Random random) {
+    static Plan oldHandle(Random random, List<Kind<?>> kinds) {
         Kind<?> kind = pick(
-                random, Kinds.ALL.stream().filter(each -> each.delete() != null).toList());
+                random, kinds.stream().filter(each -> each.delete() != null).toList());
         boolean expires = random.nextBoolean() && !kind.name().matches("op.*|tree");
+        String written = TableKinds.objectOf(kind, "x");
         return new Plan(kind.name() + " expires=" + expires, threads -> {
             AtomicLong millis = new AtomicLong(Replicas.NOW.toEpochMilli());
             InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
@@ -153,8 +154,8 @@ final class ObjectScenarios {
                                     "own write");
                         }
                         assertTrue(
-                                replica.names().contains("x")
-                                        && replica.plainValue("x").isPresent(),
+                                replica.names().contains(written)
+                                        && replica.plainValue(written).isPresent(),
                                 "the write is lost");
                     },
                     () -> {
@@ -166,7 +167,7 @@ final class ObjectScenarios {
             for (int which = 0; which < kind.reads().size(); which++) {
                 assertEquals(kind.in(peer, "x").read(which), old.read(which), "at a peer");
             }
-            assertTrue(replica.names().contains("x"), "the write is lost at the end");
+            assertTrue(replica.names().contains(written), "the write is lost at the end");
         });
     }
 

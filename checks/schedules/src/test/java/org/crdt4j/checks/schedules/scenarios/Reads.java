@@ -59,16 +59,16 @@ final class Reads {
         }
     }
 
-    private Reads(Random random) {
-        changes = new Changes(random);
+    private Reads(Random random, List<Kind<?>> kinds) {
+        changes = new Changes(random, kinds);
         /* around the number of reads after which a value is published */
         warmingReads = pick(random, Replicas.ARE_SMALL ? List.of(0, 1, 2) : List.of(0, 254, 300));
         isListenedTo = random.nextBoolean();
         keepsHandles = random.nextInt(4) > 0;
     }
 
-    static Plan plan(Random random) {
-        Reads reads = new Reads(random);
+    static Plan plan(Random random, List<Kind<?>> kinds) {
+        Reads reads = new Reads(random, kinds);
         int[] first = random.ints(4, 0, 2 * READS).toArray();
         int[] second = random.ints(4, 0, 2 * READS).toArray();
         return new Plan(

@@ -101,8 +101,8 @@ final class StorageScenarios {
     }
 
     /** An export, a snapshot or a stream of messages beside transactions has each of them whole or not at all. */
-    static Plan export(Random random) {
-        Kind<?> kind = pick(random, Kinds.ALL);
+    static Plan export(Random random, List<Kind<?>> kinds) {
+        Kind<?> kind = pick(random, kinds);
         int way = random.nextInt(3);
         int filled = pick(random, List.of(1, Replicas.ARE_SMALL ? 3 : 70));
         Replica twin = Replicas.open(1);
