@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.storage;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -8,15 +9,18 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.crdt4j.house.Scale;
+import org.crdt4j.net.storage.KilledProcessTable.Task;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A process that is killed at random points under load: every update that was acknowledged counts afterwards, once. {@code
+ * A process that is killed at random points under load: every update of a counter or a table that was acknowledged counts afterwards, once. {@code
  * -Dcrdt4j.scale=40} kills it more often, {@code -Dcrdt4j.seed} repeats the points.
  */
 @Tag("slow")
@@ -29,7 +33,7 @@ final class KilledProcessTest {
     private static final int POWER_FAILURES = KILLS;
 
     private static final long SEED = Long.getLong("crdt4j.seed", 20_261_123L);
-    private static final int MAX_LETTERS = 4_000;
+    private static final int MAX_LETTERS = 1_000 * KilledProcess.THREADS;
 
     @TempDir
     Path directory;
@@ -49,10 +53,9 @@ final class KilledProcessTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 KilledProcess.class.getName(),
-                directory.toString()));
-        if (losesPower) {
-            command.add("power");
-        }
+                directory.toString(),
+                String.valueOf(losesPower)));
+        LongStream.of(counted).mapToObj(String::valueOf).forEach(command::add);
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -88,9 +91,12 @@ final class KilledProcessTest {
         DurableStorage storage = DurableStorage.open(directory);
         try (Replica replica = Replica.builder("killed").storage(storage).open()) {
             for (int thread = 0; thread < counted.length; thread++) {
-                long value = replica.counter(KilledProcess.counter(thread)).value();
                 long least = counted[thread] + acknowledged[thread];
                 long most = counted[thread] + begun[thread];
+                long value = thread < KilledProcess.COUNTERS
+                        ? replica.counter(KilledProcess.counter(thread)).value()
+                        : roundsOf(
+                                KilledProcess.TABLES.get(thread - KilledProcess.COUNTERS), replica, least, most, when);
                 assertTrue(
                         value >= least && value <= most,
                         when + ": " + value + " counted by thread " + thread + ", but from " + least + " to " + most);
@@ -99,6 +105,20 @@ final class KilledProcessTest {
                 acknowledged[thread] = 0;
             }
         }
+    }
+
+    /* The table must have exactly the records of some number of whole rounds. */
+    private static long roundsOf(KilledProcessTable table, Replica replica, long least, long most, String when) {
+        Map<Long, Task> records = table.in(replica).snapshot();
+        long rounds = records.equals(table.after(most)) ? most : least;
+        Map<Long, Task> expected = table.after(rounds);
+        assertEquals(expected, records, when + ": " + table + " after " + least + " to " + most + " rounds");
+        assertEquals(
+                expected.values().stream().filter(task -> task.votes() == 2).toList(),
+                table.in(replica).index(Task::votes).get(2),
+                when + ": an index of " + table);
+        assertEquals(List.of(), table.in(replica).remains(), when + ": parts of deleted records in " + table);
+        return rounds;
     }
 
     @Test
