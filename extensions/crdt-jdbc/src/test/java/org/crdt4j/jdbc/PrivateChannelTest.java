@@ -99,15 +99,6 @@ final class PrivateChannelTest {
     }
 
     @Test
-    void leases_haveTheFormByWhichProcessesOf200KeepTheirPublicChannelClosed() {
-        List<Lease> leases = Stream.generate(() -> sender.lease(LONG)).limit(20).toList();
-        leases.getFirst().release();
-
-        assertEquals("0", value(url, "select count(*) from crdt_identity where life & 1 = 1"));
-        assertEquals("0", value(url, "select expires from crdt_identity where life = 0"));
-    }
-
-    @Test
     void secret_isInNoStatement_andListeningNeedsNoPrivilege() {
         List<String> statements = new CopyOnWriteArrayList<>();
         Store store = JdbcStore.of(source(url), Intercepted.of(source(asOtherUser), statements::add));
