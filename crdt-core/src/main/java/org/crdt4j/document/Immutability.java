@@ -38,22 +38,13 @@ final class Immutability {
 
     private Immutability() {}
 
-    /** Returns whether a record has nothing mutable apart from the arguments of its constructor. */
-    static boolean addsNothingMutable(Object record, @Nullable Object[] arguments) {
-        if (!HAS_ONLY_FINAL_COMPONENTS.get(record.getClass())) {
-            return false;
-        }
-        List<RecordPart> parts = RecordType.of(record.getClass()).parts();
-        for (int index = 0; index < arguments.length; index++) {
-            if (!isSafe(parts.get(index).valueIn(record), arguments[index])) {
-                return false;
-            }
-        }
-        return true;
+    /** Returns whether all fields of a record are components that cannot be assigned. */
+    static boolean hasOnlyFinalComponents(Class<?> record) {
+        return HAS_ONLY_FINAL_COMPONENTS.get(record);
     }
 
-    /* Whether a value is the given one, or is known to be immutable apart from the elements that it shares with that. */
-    private static boolean isSafe(@Nullable Object value, @Nullable Object given) {
+    /** Returns whether a value is the given one, or is known to be immutable apart from the elements that it shares with that. */
+    static boolean isSafe(@Nullable Object value, @Nullable Object given) {
         if (value == null || value == given || Mutability.of(value) == Mutability.IMMUTABLE) {
             return true;
         }

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * record Task(UUID id, String title, boolean done, @MergeAs(Kind.LIST) List<String> notes) {}
- * record Plan(@MergeById("id") List<Task> tasks) {}
+ * record Plan(UUID id, @MergeById("id") List<Task> tasks) {}
  * }</pre>
  *
  * <ul>

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  * concurrent removal. A map that is meant as one value has {@code @MergeAs(Kind.REGISTER)} instead.
  *
  * <pre>{@code
- * record Cart(@MergeByKey(MapKind.QUANTITIES) Map<String, Integer> items, @MergeByKey Map<String, String> notes) {}
+ * record Cart(UUID id, @MergeByKey(MapKind.QUANTITIES) Map<String, Integer> items, @MergeByKey Map<String, String> notes) {}
  * }</pre>
  *
  * <p>The keys are strings, integers, enums, {@code UUID}s, {@code LocalDate}s, {@code Instant}s or {@code Duration}s, and the map is read in their order. It is stored as a {@link

@@ -33,10 +33,10 @@ final class MutableRecords {
     /** The record before and after the function of an update. They are one object if it has returned its argument unchanged. */
     record Update(Object before, Object after) {}
 
-    /* A read builds a mutable record anew for each reader, so its copy tells what that reader has changed. */
-    private static final PerClass<InstanceNotes<AtomicReference<Object>>> AS_READ = new PerClass<>() {
+    /* A read builds a mutable record again for each reader, so its copy tells what that reader has changed. */
+    private static final PerClass<InstanceNotes<AtomicReference<@Nullable Object>>> AS_READ = new PerClass<>() {
         @Override
-        protected InstanceNotes<AtomicReference<Object>> computeValue(Class<?> type) {
+        protected InstanceNotes<AtomicReference<@Nullable Object>> computeValue(Class<?> type) {
             return new InstanceNotes<>();
         }
     };
@@ -63,34 +63,39 @@ final class MutableRecords {
 
     /** Returns a record that the application gets from a read, and keeps a copy of its mutable parts for as long as it is in use. */
     static Object handedOut(Policy<?> policy, Object record) {
-        try {
-            Object copy = policy.hasMutableRecords() ? new MutableRecords(null).copyOf(policy, record) : record;
-            if (copy != record) {
-                AS_READ.get(record.getClass()).keep(record, new AtomicReference<>(copy));
-            }
-        } catch (IllegalStateException _) {
-            // the constructor refuses its own result, which must not prevent a read
+        Object copy = policy.hasMutableRecords() ? copyToCompare(policy, record) : null;
+        if (copy != null) {
+            AS_READ.get(record.getClass()).keep(record, new AtomicReference<>(copy));
         }
         return record;
     }
 
     /** Notes that a record has been written as it is, so it may be the earlier record of the next write. */
     static void written(Policy<?> policy, Object record) {
-        AtomicReference<Object> note = AS_READ.get(record.getClass()).of(record);
+        AtomicReference<@Nullable Object> note = AS_READ.get(record.getClass()).of(record);
         if (note != null) {
+            note.set(copyToCompare(policy, record));
+        }
+    }
+
+    /* Returns null if nothing in the record can change, or if its constructor refuses its own result. */
+    private static @Nullable Object copyToCompare(Policy<?> policy, Object record) {
+        try {
             Object copy = new MutableRecords(null).copyOf(policy, record);
-            note.set(copy == record ? null : copy);
+            return copy == record ? null : copy;
+        } catch (IllegalStateException _) {
+            return null;
         }
     }
 
     /** Refuses the earlier record of a write if the application has changed a part of it that is no twin, since the write would miss that. */
     static void checkAsRead(Policy<?> policy, Object record) {
-        AtomicReference<Object> note = AS_READ.get(record.getClass()).of(record);
+        AtomicReference<@Nullable Object> note = AS_READ.get(record.getClass()).of(record);
         Object asRead = note == null ? null : note.get();
         if (asRead == null || Contents.areSame(asRead, record)) {
             return;
         }
-        Object second = new MutableRecords(null).copyOf(policy, asRead);
+        Object second = Objects.requireNonNullElse(copyToCompare(policy, asRead), asRead);
         for (RecordPart part : RecordType.of(record.getClass()).parts()) {
             Object read = part.valueIn(asRead);
             /* A part without equals can differ from all its copies. */

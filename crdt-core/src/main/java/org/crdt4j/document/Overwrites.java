@@ -35,7 +35,7 @@ final class Overwrites {
     }
 
     private static boolean inEntries(FieldForm values, Map<?, ?> shown, Map<?, ?> edited, Map<?, ?> now) {
-        return Stream.concat(shown.keySet().stream(), edited.keySet().stream())
+        return Stream.concat(shown.keySet().stream(), edited.keySet().stream().filter(key -> !shown.containsKey(key)))
                 .anyMatch(key -> inField(values, shown.get(key), edited.get(key), now.get(key)));
     }
 

@@ -22,8 +22,10 @@ final class PlainIds {
 
     static PlainIds of(StoredItems stored) {
         PlainIds ids = new PlainIds();
-        Document list = (Document) stored.list().live(Kind.DOCUMENT).orElseThrow();
-        Objects.requireNonNull(StoredItems.itemsIn(list.value())).forEach(ids::add);
+        stored.list()
+                .live(Kind.DOCUMENT)
+                .map(list -> StoredItems.itemsIn(((Document) list).value()))
+                .ifPresent(items -> items.forEach(ids::add));
         return ids;
     }
 

@@ -27,7 +27,7 @@ final class RefusalMessage {
         if (absent.isEmpty()) {
             return refusal
                     + "Let it accept what concurrent changes can lead to, or put the components that it checks together into a"
-                    + " record with @MergeAs(Kind.REGISTER). To repair the document, write a valid record over it, or change a field by"
+                    + " record with @MergeAs(Kind.REGISTER). To repair the document, save or write a valid record over it, or change a field by"
                     + " its path";
         }
         String remedy = RecordType.isRecord(policy.type())
