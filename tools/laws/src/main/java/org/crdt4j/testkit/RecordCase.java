@@ -72,7 +72,7 @@ record RecordCase(Object start, List<RecordEdit> edits) {
                 .open();
     }
 
-    private static void exchange(Replica one, Replica other) {
+    static void exchange(Replica one, Replica other) {
         one.deltasSince(other.version()).forEach(other::receive);
         other.deltasSince(one.version()).forEach(one::receive);
     }

@@ -32,12 +32,17 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code WholeOrAbsent}: a nested record or an item that is removed beside an edit of it is absent, or has the values
  * of all its registers.
  * <li>{@code AcceptsMerges}: the constructors accept the result of two edits that they accept one by one.
+ * <li>{@code WritesReadBack}: a write by class, by form, by path or in JSON either throws and changes nothing, or the next read gives what
+ * the constructor makes of the written record. Items and counts that a constructor has hidden may show again. Its example is a history.
  * <li>{@code NoSurprises}: no read or write fails.
  * </ul>
  */
 public final class RecordLaws {
 
     private static final int CASES = 500;
+
+    /* A history of writes costs as much as about so many other cases. */
+    private static final int CASES_PER_HISTORY = 5;
 
     /* the number of rounds in a row without a smaller example, after which the search for one ends */
     private static final int SHRINKING_ROUNDS = 20;
@@ -119,7 +124,7 @@ public final class RecordLaws {
      */
     public void check(long seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong()); // Random begins alike for similar seeds
-        Shape shape = shapes.of(type);
+        Shape.OfRecord shape = shapes.of(type);
         Object start = Objects.requireNonNull(shape.random(random, 0));
         List<RecordEdit> edits = new ArrayList<>();
         pick(changesOf(shape, start, random), random).ifPresent(first -> {
@@ -140,6 +145,14 @@ public final class RecordLaws {
                     .orElse(violation.get())
                     .in(type.getName(), seed, "RecordLaws.of(type)", "smallest example", smallest.transcript());
         }
+        if (seed % CASES_PER_HISTORY == 0) {
+            WriteHistory<?> history = new WriteHistory<>(type, shape, random);
+            try {
+                history.run(codec);
+            } catch (LawViolation broken) {
+                throw broken.in(type.getName(), seed, "RecordLaws.of(type)", "history", history.transcript);
+            }
+        }
     }
 
     private static Optional<RecordEdit> pick(List<RecordEdit> edits, Random random) {
@@ -147,7 +160,7 @@ public final class RecordLaws {
     }
 
     /* returns random edits that change a record, and that its constructors accept */
-    private static List<RecordEdit> changesOf(Shape shape, Object record, Random random) {
+    static List<RecordEdit> changesOf(Shape shape, Object record, Random random) {
         String text = Shape.textOf(record);
         return shape.editsOf(record, random, 0).stream()
                 .filter(edit -> applied(edit, record)

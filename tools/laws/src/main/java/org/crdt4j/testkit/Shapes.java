@@ -56,7 +56,7 @@ record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplie
         this(supplied, DeclaredChanges.NONE);
     }
 
-    Shape of(Class<?> record) {
+    Shape.OfRecord of(Class<?> record) {
         return ofRecord(record, null);
     }
 
@@ -87,7 +87,7 @@ record Shapes(Map<List<?>, Function<Random, ? extends @Nullable Object>> supplie
         return index < 0 ? type : argumentOf(owner, index);
     }
 
-    private Shape ofRecord(Type type, @Nullable String id) {
+    private Shape.OfRecord ofRecord(Type type, @Nullable String id) {
         List<RecordPart> parts = RecordType.of(classOf(type)).parts();
         return new Shape.OfRecord(
                 classOf(type),
