@@ -10,10 +10,11 @@ public class LargeComponents {
     public static void main(String[] arguments) {
         try (Replica replica = Replica.builder("dublin").open()) {
             // snippet: records-path
-            record Poll(String question, @MergeByKey Map<String, String> answers) {}
+            record Poll(
+                    String id, String question, @MergeByKey Map<String, String> answers) {}
 
             var poll = replica.document("poll/lunch");
-            poll.write(new Poll("Where?", Map.of()));
+            poll.write(new Poll("lunch", "Where?", Map.of()));
             poll.updateIfPresent(it -> it.at("answers", "ann").assign("canteen"));
             Optional<String> ofAnn = poll.read(it -> it.at("answers", "ann").value());
             IO.println(ofAnn.orElseThrow()); // prints canteen
