@@ -27,8 +27,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class CheckedWrite {
 
+    /** How the application writes. */
+    enum Way {
+        /** All records around each change are read, and no exception leaves a change. */
+        JSON,
+        /** All records around each change are read. */
+        PATH,
+        /** Only a change of a register, a counter or a flag reads the one record that has it, so a large collection costs no time. */
+        QUICK_PATH
+    }
+
     private final Document original;
-    private final boolean isThorough;
+    private final Way way;
 
     /* for each class, the records whose constructors have to accept the write */
     private final Map<Policy<?>, Set<Enclosing>> changed = new LinkedHashMap<>();
@@ -36,25 +46,19 @@ final class CheckedWrite {
     private @Nullable IllegalArgumentException refusal;
     private @Nullable Throwable failure;
 
-    private CheckedWrite(Document original, List<Policy<?>> classes, boolean isThorough) {
+    private CheckedWrite(Document original, List<Policy<?>> classes, Way way) {
         this.original = original;
-        this.isThorough = isThorough;
+        this.way = way;
         classes.forEach(policy -> changed.put(original.bound(policy), new LinkedHashSet<>()));
     }
 
-    /**
-     * Runs mutators. After a refusal nothing is changed, and after any other exception the earlier changes stay if they pass the check.
-     *
-     * @param isThorough whether all records around each change are read. Otherwise only a change of a register, a counter or a flag makes
-     *     the write read the one record that has this component, so that a change of a large collection stays cheap
-     */
-    static void run(
-            Document document, List<Policy<?>> classes, boolean isThorough, Consumer<? super Document> mutators) {
+    /** Runs mutators. After a refusal nothing is changed. After another exception, earlier changes by path stay if they pass the check. */
+    static void run(Document document, List<Policy<?>> classes, Way way, Consumer<? super Document> mutators) {
         if (classes.isEmpty()) {
             mutators.accept(document);
             return;
         }
-        CheckedWrite write = new CheckedWrite(document, classes, isThorough);
+        CheckedWrite write = new CheckedWrite(document, classes, way);
         NestingInternals.updateThroughCopy(document, Document.type(), copy -> write.runOn(copy, mutators));
         write.<RuntimeException>throwFailure();
     }
@@ -65,7 +69,8 @@ final class CheckedWrite {
         try {
             mutators.accept(copy);
         } catch (Throwable thrown) {
-            if (thrown == refusal
+            if (way == Way.JSON
+                    || thrown == refusal
                     || thrown instanceof VirtualMachineError
                     || lossIn(copy).isPresent()) {
                 throw thrown;
@@ -102,7 +107,7 @@ final class CheckedWrite {
             FieldForm field = declared.field;
             if (isRemoval && field != null && !kinds.contains(field.kind())) {
                 continue; // a migration removes the field of the former kind, and then writes the record
-            } else if (isThorough) {
+            } else if (way != Way.QUICK_PATH) {
                 each.getValue().addAll(declared.records);
             } else if (!isPlanned && declared.component != null && field != null && isSingle(field.kind())) {
                 each.getValue().add(declared.records.get(declared.records.size() - 1));
@@ -216,7 +221,7 @@ final class CheckedWrite {
 
     private static boolean holds(ValueForm form, BigInteger count) {
         try {
-            var _ = form.counted(count);
+            Object _ = form.counted(count);
             return true;
         } catch (ArithmeticException _) {
             return false;

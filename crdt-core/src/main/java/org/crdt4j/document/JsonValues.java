@@ -119,7 +119,7 @@ final class JsonValues {
     static Unfit unfit(ValueForm form, @Nullable Object value) {
         String wanted = form.type().isEnum()
                 ? "the name of one of " + PlainValues.of(Shrinking.constantsOf(form.type()))
-                : "a value of the type " + TypeArgument.plain(form.declared()).getTypeName();
+                : "a value of the type " + ValueForm.rawClass(form.declared()).getSimpleName();
         return new Unfit("takes " + wanted + ", and not " + describe(value), null);
     }
 

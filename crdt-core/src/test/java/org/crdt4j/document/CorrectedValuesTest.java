@@ -2,17 +2,25 @@
 package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedDocument;
 import org.junit.jupiter.api.Test;
 
 /** An edit takes effect although a constructor shows other values than the stored ones, and it leaves what its author has not seen. */
@@ -128,6 +136,32 @@ final class CorrectedValuesTest extends TwoWriters {
         bothHave(raw("A", "B", "C"));
         ann.write(new AtLeastTwo(List.of("a", "c")));
         assertAgreeOn(raw("A", "C"));
+    }
+
+    @Test
+    void olderForms_addAndRemoveTheirOwnItems_andNoOthers() {
+        for (long seed : Scale.seeds(300)) {
+            Random random = new Random(seed);
+            Supplier<String> word = () -> String.valueOf("abcdefABCDEF".charAt(random.nextInt(12)));
+            ReplicatedDocument list = dublin.document("list/" + seed);
+            list.write(new Raw(Stream.generate(word).limit(5).toList()));
+            Sorted shown = list.read(Sorted.class);
+            List<String> meanwhile = new ArrayList<>(list.read(Raw.class).words());
+            meanwhile.remove(random.nextInt(5));
+            meanwhile.add(random.nextInt(5), word.get());
+            list.write(new Raw(meanwhile));
+            String removed = shown.words().get(random.nextInt(shown.words().size()));
+            Function<List<String>, Sorted> edit = words -> new Sorted(
+                    Stream.concat(words.stream().filter(any -> !any.equalsIgnoreCase(removed)), Stream.of("g"))
+                            .toList());
+
+            list.write(shown, edit.apply(shown.words()));
+
+            meanwhile.removeIf(removed::equalsIgnoreCase);
+            List<String> stored = new ArrayList<>(list.read(Raw.class).words());
+            assertTrue(stored.remove("g"), "seed " + seed);
+            assertEquals(meanwhile, stored, "seed " + seed);
+        }
     }
 
     record Tags(Set<String> tags, @MergeByKey Map<String, String> notes) {}

@@ -196,7 +196,7 @@ final class WriteHistory<R> {
         String name = names.isEmpty() ? "?" : names.get(random.nextInt(names.size()));
         after.put(name, value);
         if (isStored(record, Way.UNFIT_JSON, name + " becomes " + value, () -> document.write(before, after))) {
-            var _ = read(record);
+            Optional<R> _ = read(record);
         }
     }
 

@@ -181,7 +181,10 @@ final class WritesReadBackTest {
         } catch (LawViolation broken) {
             List<Rule> chosen =
                     Stream.of(Rule.values()).filter(rule -> rule.in(rules)).toList();
-            throw broken.in(type.getSimpleName() + " " + chosen, seed, "-Dcrdt4j.seed", "history", history.transcript);
+            throw new AssertionError(
+                    "seed " + seed + ", " + type.getSimpleName() + " " + chosen + ": " + broken.getMessage() + "\n"
+                            + String.join("\n", history.transcript),
+                    broken);
         }
         return history;
     }
