@@ -391,13 +391,14 @@ final class MutableComponentsTest {
     }
 
     @Test
-    void set_keepsItsElementWhenAnEqualOneIsWritten() {
+    void set_takesTheContentOfAnEqualElementThatIsWritten() {
         document.write(new Entities(Set.of(new Entity())));
         Entity equal = new Entity();
         equal.count = 5;
         document.write(new Entities(Set.of(equal)));
 
-        assertEquals(0, document.read(Entities.class).all.iterator().next().count);
+        assertEquals(5, document.read(Entities.class).all.iterator().next().count);
+        assertEquals(5, peer.document("it").read(Entities.class).all.iterator().next().count);
     }
 
     @Test
