@@ -26,6 +26,7 @@ public final class HeapEstimate {
     private static final long LARGE_DIVISOR = 16;
 
     private long measured;
+    private long measuredIndexes;
     private long growth;
     private long growthInMeasurements;
     private boolean hasKeptReads;
@@ -95,7 +96,13 @@ public final class HeapEstimate {
      * later one has been recorded already.
      */
     public void measured(long bytes, long totalGrowthBefore) {
+        measured(bytes, 0, totalGrowthBefore);
+    }
+
+    /** Like the other form, with the bytes of the indexes of tables. They count for {@link #heap}, but not for {@link #dataBytes}. */
+    public void measured(long bytes, long indexBytes, long totalGrowthBefore) {
         if (totalGrowthBefore >= growthInMeasurements) {
+            measuredIndexes = indexBytes;
             measured = bytes + bytes / 8; // the measurement is off by up to a tenth
             growth = totalGrowth() - totalGrowthBefore;
             growthInMeasurements = totalGrowthBefore;
@@ -108,6 +115,6 @@ public final class HeapEstimate {
     }
 
     public long heap(long unconfirmedBytes) {
-        return HEAP_OF_A_SPACE + measured + growth + HEAP_OF_AN_UNCONFIRMED_BYTE * unconfirmedBytes;
+        return HEAP_OF_A_SPACE + measured + measuredIndexes + growth + HEAP_OF_AN_UNCONFIRMED_BYTE * unconfirmedBytes;
     }
 }

@@ -42,7 +42,12 @@ public final class Housekeeping {
         return lock.reading(() -> HeapSize.of(state));
     }
 
-    /** Returns an estimate of the heap that reads of records have kept since the last call. It also frees the originals of collected twins. */
+    /** Like {@link #heap}, and also measures the indexes of tables. */
+    public HeapSize.Sizes heapWithIndexes() {
+        return lock.reading(() -> HeapSize.withIndexes(state));
+    }
+
+    /** Returns an estimate of the heap that reads of records and of indexes have kept since the last call. It also frees the originals of collected twins. */
     public long takeKeptBytes() {
         TwinOwner.dropUnused();
         return state.takeKeptBytes();
