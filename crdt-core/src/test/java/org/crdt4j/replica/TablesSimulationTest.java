@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
@@ -24,10 +26,18 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs replicas with a table and a tree while messages are lost, repeated and reordered, transactions fail, replicas restart and listeners
- * lag. Replay a schedule with {@code -Dtest=TablesSimulationTest -Dcrdt4j.seed=SEED}.
+ * lag. The table has more than a thousand records, and other objects and conflicts of types below its prefix. Its listings, listeners and
+ * {@link CardIndexes} are compared with a scan. Replay a schedule with {@code -Dtest=TablesSimulationTest -Dcrdt4j.seed=SEED}.
  */
+@Tag("slow")
 @Tag("simulation")
 final class TablesSimulationTest {
+
+    private static final int STEPS = 300;
+
+    /* The archive has the IDs from the first on. Its first card may have the name of a counter too. */
+    private static final int FIRST_OF_ARCHIVE = 1_000;
+    private static final int ARCHIVE = 1_100;
 
     record Card(
             String title, int rank, @MergeAs(Kind.COUNTER) int votes, Set<String> labels) {
@@ -43,10 +53,14 @@ final class TablesSimulationTest {
         final Map<Integer, Card> mirror = new HashMap<>();
         final List<String> wrong = new ArrayList<>();
         final List<byte[]> network;
+        final Random random;
         Replica replica;
+        Subscription listening;
+        CardIndexes indexes;
 
-        Site(List<byte[]> network) {
+        Site(List<byte[]> network, Random random) {
             this.network = network;
+            this.random = random;
             open(storage);
         }
 
@@ -56,8 +70,13 @@ final class TablesSimulationTest {
                     .listenerExecutor(calls::add)
                     .open();
             replica.onPush(network::add);
+            indexes = new CardIndexes(cards(replica), random);
+            listen();
+        }
+
+        void listen() {
             mirror.clear();
-            cards(replica).onChange(mirror::putAll, (id, change) -> {
+            listening = cards(replica).onChange(mirror::putAll, (id, change) -> {
                 Card known = change.after().isPresent()
                         ? mirror.put(id, change.after().get())
                         : mirror.remove(id);
@@ -74,9 +93,25 @@ final class TablesSimulationTest {
             }
             assertEquals(List.of(), wrong);
             assertEquals(0, replica.stats().listenerFailures());
-            assertEquals(mirror, cards(replica).snapshot());
-            assertEquals(mirror.keySet(), Set.copyOf(cards(replica).ids()));
+            Map<Integer, Card> scanned = scan(replica);
+            List<Integer> ids = cards(replica).ids();
+            assertEquals(scanned.size(), ids.size(), "the number of IDs");
+            assertEquals(List.copyOf(scanned.keySet()), ids);
+            assertEquals(scanned, cards(replica).snapshot());
+            assertEquals(scanned, mirror);
+            indexes.checkPages(scanned);
         }
+    }
+
+    /** Finds each card that a schedule can have made, without a listing. */
+    private static Map<Integer, Card> scan(ReplicaObjects objects) {
+        ReplicatedTable<Integer, Card> cards = cards(objects);
+        Map<Integer, Card> found = new TreeMap<>();
+        IntStream.concat(
+                        IntStream.range(-STEPS, 100 + STEPS),
+                        IntStream.range(FIRST_OF_ARCHIVE, FIRST_OF_ARCHIVE + ARCHIVE))
+                .forEach(id -> cards.at(id).find().ifPresent(card -> found.put(id, card)));
+        return found;
     }
 
     private static ReplicatedTable<Integer, Card> cards(ReplicaObjects objects) {
@@ -87,16 +122,28 @@ final class TablesSimulationTest {
         return objects.tree("board", cards(objects));
     }
 
-    /** One schedule. The cards below 6 are deleted and created again; the others are the nodes of the tree, and lose no vote. */
+    /** One schedule. The cards below 6 are deleted and created again; those from 100 on are the nodes of the tree, and lose no vote. */
     private static final class Schedule {
         final Random random;
         final List<byte[]> network = new ArrayList<>();
-        final List<Site> sites =
-                Stream.generate(() -> new Site(network)).limit(3).toList();
+        final List<Site> sites;
         final Map<Integer, Integer> votes = new HashMap<>();
 
         Schedule(long seed) {
             random = new Random(seed);
+            sites = Stream.generate(() -> new Site(network, new Random(random.nextLong())))
+                    .limit(3)
+                    .toList();
+            sites.get(0).replica.update(tx -> {
+                for (int id = FIRST_OF_ARCHIVE; id < FIRST_OF_ARCHIVE + ARCHIVE; id++) {
+                    cards(tx).at(id).create(new Card("old", id % 5, 0, id % 50 == 0 ? Set.of("l1", "l2") : Set.of()));
+                }
+            });
+            if (random.nextBoolean()) {
+                sites.get(1).replica.counter("card/" + FIRST_OF_ARCHIVE).increment();
+            }
+            exchangeAll();
+            network.clear();
         }
 
         <T> T any(List<T> items) {
@@ -106,13 +153,15 @@ final class TablesSimulationTest {
         void step(int step) {
             Site site = any(sites);
             Replica at = site.replica;
-            switch (random.nextInt(16)) {
+            switch (random.nextInt(22)) {
                 case 0, 1, 2 -> editCard(at, step);
                 case 3, 4, 5 -> editTree(at, step);
                 case 6 ->
                     at.update(tx -> {
                         editCard(tx, step);
+                        maybeRead(site, tx);
                         editCard(tx, step);
+                        maybeRead(site, tx);
                     });
                 case 7 ->
                     assertThrows(
@@ -120,6 +169,7 @@ final class TablesSimulationTest {
                             () -> at.update(tx -> {
                                 editCard(tx, step);
                                 board(tx).add(-step - 1, new Card("withdrawn", 0, 0, Set.of()), TreePlace.top());
+                                maybeRead(site, tx);
                                 throw new ArithmeticException();
                             }));
                 case 8, 9, 10 -> {
@@ -136,12 +186,55 @@ final class TablesSimulationTest {
                         site.open(site.storage);
                     }
                 }
-                default -> site.check();
+                case 14, 15 -> editArchive(at, step);
+                case 16 -> editOtherObject(site);
+                case 17, 18 -> site.indexes.vary();
+                case 19 -> site.indexes.checkReads(at, scan(at));
+                default -> {
+                    site.check();
+                    if (random.nextInt(8) == 0) {
+                        site.listening.close();
+                        site.listen();
+                    }
+                }
+            }
+        }
+
+        void maybeRead(Site site, Transaction tx) {
+            if (random.nextInt(3) == 0) {
+                site.indexes.checkReads(tx, scan(tx));
+            }
+        }
+
+        /* A change of the whole archive lets a replica free the indexes that are not read. */
+        void editArchive(Replica at, int step) {
+            if (random.nextInt(20) == 0) {
+                at.update(tx -> IntStream.range(FIRST_OF_ARCHIVE, FIRST_OF_ARCHIVE + ARCHIVE)
+                        .forEach(id -> cards(tx).at(id).update(Card::voted)));
+            } else {
+                edit(cards(at).at(FIRST_OF_ARCHIVE + 1 + random.nextInt(ARCHIVE - 1)), step);
+            }
+        }
+
+        /* The first site takes a name for a set, and the others take it for a counter. */
+        void editOtherObject(Site site) {
+            String card = "card/" + (FIRST_OF_ARCHIVE + 200 * random.nextInt(6));
+            if (random.nextBoolean()) {
+                site.replica.document(card + "/draft").write(new Card("no record", 0, 0, Set.of("l1")));
+            } else if (site.replica.plainValue(card + "/likes").isEmpty()) {
+                if (site.equals(sites.getFirst())) {
+                    site.replica.set(card + "/likes").add("ann");
+                } else {
+                    site.replica.counter(card + "/likes").increment();
+                }
             }
         }
 
         void editCard(ReplicaObjects at, int step) {
-            ReplicatedRecord<Card> card = cards(at).at(random.nextInt(6));
+            edit(cards(at).at(random.nextInt(6)), step);
+        }
+
+        void edit(ReplicatedRecord<Card> card, int step) {
             switch (random.nextInt(7)) {
                 case 0, 1 -> card.create(new Card("new " + step, 0, 1, Set.of()));
                 case 2 -> card.delete();
@@ -188,15 +281,20 @@ final class TablesSimulationTest {
             votes.put(100 + step, 0);
         }
 
-        void settle() {
+        void exchangeAll() {
             for (int round = 0; round < 2; round++) {
                 for (Site from : sites) {
                     sites.forEach(
                             to -> from.replica.deltasSince(to.replica.version()).forEach(to.replica::receive));
                 }
             }
+        }
+
+        void settle() {
+            exchangeAll();
             sites.forEach(Site::check);
             for (Site site : sites) {
+                site.indexes.checkReads(site.replica, scan(site.replica));
                 assertEquals(sites.getFirst().mirror, site.mirror);
                 assertEquals(nodesOf(sites.getFirst().replica), nodesOf(site.replica));
                 Map<Integer, Integer> counted = new HashMap<>();
@@ -219,11 +317,11 @@ final class TablesSimulationTest {
     }
 
     @Test
-    void listenersMirrorTheirTables_andAllReplicasAgree() {
+    void listenersAndIndexesAgreeWithAScan_andAllReplicasAgree() {
         for (long seed : Scale.seeds(4, 40)) {
             try {
                 Schedule schedule = new Schedule(seed);
-                for (int step = 0; step < 300; step++) {
+                for (int step = 0; step < STEPS; step++) {
                     schedule.step(step);
                 }
                 schedule.settle();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>Two servers and three clients meet lost frames, killed and closed processes, changed rights and dates, deletions and restores, also with the old
  * replica IDs or with lost rights. Nothing confirmed may be lost, no removal may be undone, and no frame may exceed the rights of its user. A seed also draws
- * an upload rule, {@code initialize}, {@code timeToLive} and {@code forgetAfter}.
+ * an upload rule, {@code initialize}, {@code timeToLive}, {@code forgetAfter}, and {@link Tables} with an index and live pages.
  */
 @Tag("slow")
 @Tag("simulation")
@@ -60,6 +60,8 @@ final class ClientsSimulationTest {
             assertTrue(counts.getOrDefault("slices of large transactions", 0) > 0, "no transaction exceeds a message");
             assertTrue(counts.getOrDefault("shutdowns with unconfirmed changes", 0) > 0, "no shutdown has work to do");
             assertTrue(counts.getOrDefault("copies kept without access", 0) > 0, "no restore loses a right");
+            assertTrue(counts.getOrDefault("records in indexes", 0) > 0, "no story has a table");
+            assertTrue(counts.getOrDefault("live pages", 0) > 0, "no story has a live page");
         }
     }
 

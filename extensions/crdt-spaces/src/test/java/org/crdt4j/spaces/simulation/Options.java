@@ -29,6 +29,8 @@ final class Options implements World.Application {
 
     final boolean hasRule;
     final boolean expires;
+    final boolean hasTables;
+    final boolean hasPages;
     private final boolean initializes;
     private final boolean hasOtherDefaults;
     private final boolean forgets;
@@ -39,13 +41,15 @@ final class Options implements World.Application {
         initializes = random.nextBoolean();
         hasOtherDefaults = random.nextBoolean();
         forgets = random.nextInt(3) == 0;
+        hasTables = random.nextInt(3) > 0;
+        hasPages = hasTables && random.nextInt(3) > 0;
     }
 
     /* All pauses of a story together are shorter than the time of forgetAfter, so its results are exact. */
     @Override
     public SpacesBuilder spaces(SpacesBuilder builder, boolean isServer) {
         if (expires) {
-            builder.timeToLive(BRIEF, Duration.ofMinutes(10));
+            builder.timeToLive(BRIEF, Duration.ofMinutes(10)).timeToLive(Tables.PREFIX, Duration.ofMinutes(10));
         }
         return forgets ? builder.forgetAfter(Duration.ofDays(1_000)) : builder;
     }
@@ -82,7 +86,7 @@ final class Options implements World.Application {
 
     @Override
     public String toString() {
-        return "rule %s, timeToLive %s, initialize %s, other defaults %s, forgetAfter %s"
-                .formatted(hasRule, expires, initializes, hasOtherDefaults, forgets);
+        return "rule %s, timeToLive %s, initialize %s, other defaults %s, forgetAfter %s, tables %s, live pages %s"
+                .formatted(hasRule, expires, initializes, hasOtherDefaults, forgets, hasTables, hasPages);
     }
 }

@@ -63,6 +63,7 @@ final class Story {
     private final Model model;
     private final Faults faults;
     private final Options options;
+    private final Tables tables;
     private final SplittableRandom random;
     /* Each story has only some kinds, or the worst would hide the others. */
     private final List<Mishap> mishaps = new ArrayList<>();
@@ -86,6 +87,7 @@ final class Story {
         this.random = random;
         model = world.model;
         faults = new Faults(world);
+        tables = new Tables(world, options.hasPages);
         hasShutdowns = world.agenda.random("shutdowns").nextBoolean();
         forgetsTheStep = world.agenda.random("operator").nextInt(4) == 0 || isAboutRestores;
         world.database.onEndOfPool = () -> {
@@ -135,6 +137,7 @@ final class Story {
             World.Server server = any(world.servers);
             int choice = random.nextInt(10);
             try {
+                useTable(device, server, space);
                 if (choice < 4) {
                     edit(device.name, device.run.space(space), true, 0);
                 } else if (choice < 6) {
@@ -154,6 +157,18 @@ final class Story {
         }
         calmDown();
         judge();
+        if (options.hasTables) {
+            tables.checkAtRest();
+        }
+    }
+
+    private void useTable(World.Device device, World.Server server, String space) {
+        SplittableRandom choice = world.agenda.random("uses of tables");
+        if (options.hasTables && choice.nextBoolean()) {
+            boolean isClient = choice.nextInt(3) > 0;
+            boolean isRefused = isClient && mayWriteWhatIsRefused() && choice.nextInt(5) == 0;
+            tables.use(isClient ? device.run : server.run, space, isRefused);
+        }
     }
 
     /*
@@ -190,10 +205,6 @@ final class Story {
         }
     }
 
-    /*
-     * A limit of the model: a state has no single changes, so a refusal sets aside all unsent changes that it cannot tell from the refused one.
-     * They stay readable as work, but the model would count them as lost. So stories that can cause a state write nothing that is refused.
-     */
     private void useOptions(String author, Space space, boolean isClient) {
         SplittableRandom choice = world.agenda.random(author + " options");
         try {
@@ -207,10 +218,18 @@ final class Story {
         if (options.expires && choice.nextInt(4) == 0) {
             space.set(Options.BRIEF).add(author);
         }
-        if (options.hasRule && isClient && choice.nextInt(4) == 0 && Collections.disjoint(mishaps, AS_ONE_STATE)) {
+        if (options.hasRule && isClient && choice.nextInt(4) == 0 && mayWriteWhatIsRefused()) {
             world.count("refused edits");
             space.set(Options.LOCKED).add(author);
         }
+    }
+
+    /*
+     * A limit of the model: a state has no single changes, so a refusal sets aside all unsent changes that it cannot tell from the refused one.
+     * They stay readable as work, but the model would count them as lost. So stories that can cause a state write nothing that is refused.
+     */
+    private boolean mayWriteWhatIsRefused() {
+        return options.hasRule && Collections.disjoint(mishaps, AS_ONE_STATE);
     }
 
     private void suffer(Mishap mishap, World.Device device, World.Server server, String space) {
