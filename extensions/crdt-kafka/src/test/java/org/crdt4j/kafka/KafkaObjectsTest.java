@@ -73,6 +73,17 @@ final class KafkaObjectsTest {
 
             assertThrows(UnsupportedOperationException.class, prices::ids);
             assertThrows(UnsupportedOperationException.class, () -> prices.onChange((_, _) -> {}));
+            var index = prices.index(Price::currency);
+            assertThrows(UnsupportedOperationException.class, () -> index.get("EUR"));
+            assertThrows(UnsupportedOperationException.class, () -> index.onChange("EUR", 5, _ -> {}));
+            /* A transaction would list one shard. It may or may not be the one that the name of the table leads to. */
+            for (String item : List.of("tea", "milk", "salt", "rice", "oil", "jam")) {
+                office.update("price/" + item, tx -> {
+                    assertThrows(UnsupportedOperationException.class, prices.within(tx)::size);
+                    assertThrows(UnsupportedOperationException.class, index.within(tx)::snapshot);
+                    assertThrows(UnsupportedOperationException.class, index::unreadable);
+                });
+            }
         }
     }
 

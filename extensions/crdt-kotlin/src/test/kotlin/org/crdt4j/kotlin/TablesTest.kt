@@ -52,6 +52,36 @@ class TablesTest {
     }
 
     @Test
+    fun `an index takes lambdas, and a live page follows it`() {
+        val chores = replica.table<ChoreId, Chore>("chore")
+        chores.at(ChoreId("a")).create(Chore("Sweep", 1))
+        chores.at(ChoreId("b")).create(Chore("Sweep", 2))
+        chores.at(ChoreId("c")).create(Chore("Cook"))
+        val byTitle = chores.index(Chore::title, compareByDescending { it.votes })
+        val wanted = chores.index { if (it.votes > 0) it.title else null }
+        val pages = mutableListOf<List<ChoreId>>()
+        byTitle.onChange("Sweep", 1) { pages += it.ids() }
+
+        assertEquals(listOf(2, 1), byTitle["Sweep"].map { it.votes })
+        assertEquals(setOf("Sweep"), wanted.snapshot().keys)
+        assertEquals(2, chores.indexEach { it.title.toSet() }['e'].size)
+        chores.at(ChoreId("a")).update { it.copy(votes = 3) }
+        assertEquals(listOf(listOf(ChoreId("b")), listOf(ChoreId("a"))), pages)
+    }
+
+    data class Draft(var rank: Int)
+
+    @Test
+    fun `a reader that assigns a var does not change an index`() {
+        val drafts = replica.table<Int, Draft>("draft")
+        listOf(0, 10, 20).forEach { drafts.at(it).create(Draft(it)) }
+        val all = drafts.index({ true }, compareBy { it.rank })
+        all[true][1].rank = 99
+        drafts.at(15).create(Draft(15))
+        assertEquals(listOf(0, 10, 15, 20), all[true].map { it.rank })
+    }
+
+    @Test
     fun `a tree has a data class in each node`() {
         val plan = replica.tree("plan", replica.table<String, Chore>("chore"))
         plan.add("a", Chore("Sweep"), TreePlace.top())
