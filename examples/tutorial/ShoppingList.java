@@ -19,16 +19,18 @@ void main(String[] arguments) {
                     .start()) {
         IO.println(name + " listens on " + node.address());
         var items = replica.table("item", UUID.class, Item.class);
+        var byName = items.index(Item::name);
         items.onChange(all -> IO.println("the list: " + all.values()), (_, change) -> show(change));
         for (String line; (line = IO.readln()) != null && !line.equals("quit"); ) {
             String[] words = line.strip().split(" +", 2);
-            run(items, words.length == 2 ? words[0] : "help", words[words.length - 1]);
+            String thing = words[words.length - 1];
+            UUID id = byName.get(thing).ids().stream().findFirst().orElseGet(UUID::randomUUID);
+            run(words.length == 2 ? words[0] : "help", thing, items.at(id));
         }
     }
 }
 
-void run(ReplicatedTable<UUID, Item> items, String command, String thing) {
-    var item = items.at(idOf(items, thing).orElseGet(UUID::randomUUID));
+void run(String command, String thing, ReplicatedRecord<Item> item) {
     switch (command) {
         case "add" -> item.create(new Item(thing, false, 1));
         case "more" -> item.update(it -> new Item(it.name(), it.bought(), it.wanted() + 1));
@@ -36,13 +38,6 @@ void run(ReplicatedTable<UUID, Item> items, String command, String thing) {
         case "remove" -> item.delete();
         default -> IO.println("type add THING, more THING, buy THING, remove THING or quit");
     }
-}
-
-Optional<UUID> idOf(ReplicatedTable<UUID, Item> items, String thing) {
-    return items.snapshot().entrySet().stream()
-            .filter(entry -> entry.getValue().name().equals(thing))
-            .map(Map.Entry::getKey)
-            .findFirst();
 }
 
 void show(RecordChange<Item> change) {

@@ -55,6 +55,13 @@ public class Board {
             });
             tasks.at(id).delete();
             // end
+
+            // snippet: tables-remains
+            replica.update(tx -> {
+                var table = tasks.within(tx);
+                table.remains().forEach(gone -> table.at(gone).delete());
+            });
+            // end
         }
     }
 }
