@@ -108,4 +108,21 @@ final class RecordsInSpacesTest {
         until(() -> atServer.find().equals(wanted) && onPhone.find().equals(wanted));
         assertEquals(List.of(), phone.losses());
     }
+
+    @Test
+    void tableThatWasOpenedInASpace_checksTheJsonOfLaterRequests_andNotThatOfOtherSpaces() {
+        ticketIn(server.space("desk")).create(FIRST);
+        Map<String, Object> json = Map.of("due", "soon");
+
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> server.space("desk").document("ticket/1").write(json));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> server.space("desk").update(tx -> tx.document("ticket/1").write(json)));
+        server.space("notes").document("ticket/1").write(json);
+
+        assertEquals(Optional.of(FIRST), ticketIn(server.space("desk")).find());
+        assertEquals(json, server.space("notes").document("ticket/1").toMap());
+    }
 }
