@@ -3,6 +3,7 @@ package org.crdt4j.checks.schedules.scenarios;
 
 import static org.crdt4j.checks.schedules.control.Scenario.pick;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.LinkedHashMap;
@@ -17,10 +18,13 @@ import java.util.function.Function;
 import org.crdt4j.checks.schedules.control.Scenario;
 import org.crdt4j.checks.schedules.control.Scenario.Plan;
 import org.crdt4j.checks.schedules.control.Scheduler.Task;
+import org.crdt4j.replica.ReplicatedTable;
+import org.crdt4j.replica.TableIndex;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.testing.Await;
 import org.crdt4j.testkit.spaces.TestClient;
 import org.crdt4j.testkit.spaces.TestServer;
 
@@ -31,19 +35,19 @@ public final class SpaceScenarios {
 
     public static Map<String, Scenario> all() {
         Map<String, Scenario> all = new LinkedHashMap<>();
-        all.put("space", new Scenario(8, SpaceScenarios::twoProcesses));
+        all.put("space", new Scenario(8, random -> twoProcesses(random, Kinds.ALL)));
         all.put("spaceCloses", new Scenario(6, SpaceScenarios::closes));
         all.put("device", new Scenario(4, SpaceScenarios::device));
+        all.put("tableInSpace", new Scenario(4, random -> twoProcesses(random, TableKinds.ALL)));
+        all.put("tableOnDevice", new Scenario(4, SpaceScenarios::tableOnDevice));
         return all;
     }
 
     /** Threads of two processes load one space and write to it. What is confirmed is in the store, and a token leads to it. */
-    static Plan twoProcesses(Random random) {
+    static Plan twoProcesses(Random random, List<Kind<?>> kinds) {
         Kind<?> kind = pick(
                 random,
-                Kinds.ALL.stream()
-                        .filter(each -> !each.name().matches("op.*|tree"))
-                        .toList());
+                kinds.stream().filter(each -> !each.name().matches("op.*|tree")).toList());
         boolean unloads = random.nextBoolean();
         return new Plan(kind.name() + " unloads=" + unloads, threads -> {
             MemoryStore store = new MemoryStore();
@@ -131,6 +135,50 @@ public final class SpaceScenarios {
                         () -> await(atServer.confirm(() -> atServer.set("s").add("c"))));
                 assertEquals(Set.of("a", "b", "c"), client.sync("list").set("s").value(), "at the device");
                 assertEquals(Set.of("a", "b", "c"), atServer.set("s").value(), "at the server");
+            }
+        });
+    }
+
+    /** A device deletes a record that its server changes, and both create one. Indexes show what is confirmed, and live pages end with all. */
+    static Plan tableOnDevice(Random random) {
+        boolean reconnects = random.nextBoolean();
+        return new Plan("reconnects=" + reconnects, threads -> {
+            try (TestServer server = TestServer.start()) {
+                Space atServer = server.space("board");
+                ReplicatedTable<Integer, Card> table = Card.tableIn(atServer);
+                TableIndex<Integer, Boolean, Card> index = table.index(_ -> true, Card.LATEST_FIRST);
+                await(atServer.confirm(() -> table.at(1).create(Card.of(1, 0))));
+                TestClient client = server.client("ann");
+                Space atDevice = client.sync("board");
+                Map<Space, List<Card>> pages = new ConcurrentHashMap<>();
+                for (Space space : List.of(atServer, atDevice)) {
+                    index.within(space).onChange(true, 9, page -> pages.put(space, List.copyOf(page)));
+                }
+                threads.together(
+                        () -> {
+                            await(atDevice.sync()
+                                    .confirm(() -> table.within(atDevice).at(2).create(Card.of(2, 2))));
+                            assertTrue(index.get(true).ids().contains(2), "the server lacks what it has confirmed");
+                        },
+                        () -> {
+                            if (reconnects) {
+                                client.goOffline();
+                                client.goOnline();
+                            }
+                            table.within(atDevice).at(1).delete();
+                            assertFalse(table.within(atDevice).ids().contains(1), "a deleted record is listed");
+                        },
+                        () -> await(atServer.confirm(() -> atServer.update(tx -> {
+                            table.within(tx).at(1).update(Card::next);
+                            table.within(tx).at(3).create(Card.of(3, 3));
+                        }))));
+                client.sync("board");
+                List<Card> expected = List.of(Card.of(3, 3), Card.of(2, 2));
+                for (Space space : List.of(atServer, atDevice)) {
+                    assertEquals(expected, index.within(space).get(true), "an index");
+                    assertEquals(List.of(2, 3), table.within(space).ids(), "the IDs");
+                    Await.until("a page has the last change", () -> expected.equals(pages.get(space)));
+                }
             }
         });
     }
