@@ -28,6 +28,7 @@ public record Content(Set<String> ids, Map<String, Object> values, List<String> 
             new ListWorkload(),
             new MapWorkload(),
             new RecordWorkload(),
+            new TableWorkload(),
             new StockWorkload());
 
     /** Reads a space at one moment. */
