@@ -19,6 +19,7 @@ final class Overwrites {
     /* Counters, sets, texts and lists of whole values merge, so they replace nothing. */
     private static boolean inField(
             FieldForm form, @Nullable Object shown, @Nullable Object edited, @Nullable Object now) {
+        MapForm map = form.entries();
         if (Contents.areSame(shown, edited) || Contents.areSame(shown, now)) {
             return false;
         } else if (form.compound() instanceof FormerRegister former) {
@@ -26,7 +27,7 @@ final class Overwrites {
         } else if (form.compound() instanceof ListForm list) {
             ItemForm items = list.items();
             return inEntries(list.item(), items.byName(shown), items.byName(edited), items.byName(now));
-        } else if (form.entries() instanceof MapForm map) {
+        } else if (map != null) {
             return inEntries(map.values(), entriesOf(shown), entriesOf(edited), entriesOf(now));
         } else if (form.kind() == Kind.DOCUMENT) {
             return shown == null || edited == null || now == null || inRecord(form.nested(), shown, edited, now);
