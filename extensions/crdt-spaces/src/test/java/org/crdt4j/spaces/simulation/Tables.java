@@ -79,7 +79,11 @@ final class Tables {
     }
 
     private static List<Job> urgent(Map<Integer, Job> all, int limit) {
-        return all.values().stream().filter(Job::isUrgent).sorted(BY_RANK).limit(limit).toList();
+        return all.values().stream()
+                .filter(Job::isUrgent)
+                .sorted(BY_RANK)
+                .limit(limit)
+                .toList();
     }
 
     /** Checks the table at a server or a device, and may change it. A refused change is one that also writes the object of the rule. */
