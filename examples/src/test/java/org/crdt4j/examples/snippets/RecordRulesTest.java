@@ -148,15 +148,22 @@ final class RecordRulesTest {
     }
 
     @Test
-    void modifiableCopy_thatIsChangedBeforeSave_isNotStored() {
+    void modifiableCopy_thatIsChangedBeforeSave_isRefused() {
         share(new Modifiable(List.of("moss")), Modifiable.class);
         Modifiable shown = at(dublin, Modifiable.class).find().orElseThrow();
         shown.notes().add("rain");
 
-        at(dublin, Modifiable.class).save(shown, new Modifiable(shown.notes()));
+        var edited = new Modifiable(shown.notes());
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> at(dublin, Modifiable.class).save(shown, edited));
+
+        Modifiable unchanged = at(dublin, Modifiable.class).find().orElseThrow();
+        assertEquals(List.of("moss"), unchanged.notes());
+        at(dublin, Modifiable.class).save(unchanged, edited);
         exchange();
         assertEquals(
-                List.of("moss"),
+                List.of("moss", "rain"),
                 at(madrid, Modifiable.class).find().orElseThrow().notes());
     }
 
