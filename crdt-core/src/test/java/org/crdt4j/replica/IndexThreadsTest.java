@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.crdt4j.document.Document;
 import org.crdt4j.house.Scale;
 import org.crdt4j.testing.Await;
 import org.junit.jupiter.api.AfterEach;
@@ -68,7 +69,7 @@ final class IndexThreadsTest {
     @Test
     void aReadInsideTheUpdateOfADocument_doesNotUseUpItsChange() {
         var index = Ticket.filled(here, 1).index(Ticket::agent);
-        here.document("ticket/0").update(it -> {
+        here.object("ticket/0", Document.type()).update(it -> {
             it.at("agent").assign("half");
             assertEquals(Set.of("half"), index.snapshot().keySet());
             it.at("agent").assign("whole");
@@ -82,7 +83,7 @@ final class IndexThreadsTest {
         CompletableFuture<Set<String>> seen = new CompletableFuture<>();
         Thread reader = Thread.ofPlatform()
                 .unstarted(() -> seen.complete(index.snapshot().keySet()));
-        here.document("ticket/0").update(it -> {
+        here.object("ticket/0", Document.type()).update(it -> {
             it.at("agent").assign("half");
             assertEquals(1, index.get("half").size());
             reader.start();
