@@ -78,9 +78,9 @@ record Rebase(Extent extent, boolean isCurrent) {
         }
         Function<Component, Rebased> partOf =
                 any -> parts.get(policy.components().indexOf(any));
-        Object before = recordOf(policy, partOf.andThen(Rebased::before));
-        Object after = recordOf(policy, partOf.andThen(Rebased::after));
-        Object result = recordOf(policy, partOf.andThen(Rebased::result));
+        Object before = recordOf(policy, any -> partOf.apply(any).before());
+        Object after = recordOf(policy, any -> partOf.apply(any).after());
+        Object result = recordOf(policy, any -> partOf.apply(any).result());
         return before == null || after == null || result == null
                 ? Rebased.asGiven(shown, edited)
                 : new Rebased(before, after, result);

@@ -386,6 +386,7 @@ final class CheckedWritesTest {
         }
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // the test is about records with arrays
     record Rare(
             byte[] bytes,
             char letter,

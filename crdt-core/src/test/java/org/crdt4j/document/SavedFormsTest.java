@@ -143,6 +143,7 @@ final class SavedFormsTest {
         assertEquals(1, order.find().orElseThrow().calls());
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // the test is about records with arrays
     record Logo(int id, byte[] pixels) {}
 
     @Test

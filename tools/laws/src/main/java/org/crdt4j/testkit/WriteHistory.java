@@ -46,6 +46,8 @@ final class WriteHistory<R> {
         UNFIT_JSON
     }
 
+    private static final List<Way> WAYS_BY_CLASS = List.of(Way.CLASS, Way.FORM, Way.CONDITIONAL_FORM);
+
     private static final String LAW = "WritesReadBack";
     private static final int STEPS = 16;
     private static final List<Object> UNFIT = List.of("?", 2.5, 1L << 40, true, List.of(2.5), Map.of("?", true));
@@ -125,7 +127,7 @@ final class WriteHistory<R> {
         RecordEdit edit = edits.get(random.nextInt(edits.size()));
         R edited = type.cast(edit.applyTo(shown));
         boolean hidesContent = HiddenContent.isIn(record.document().toMap(), shown);
-        Way way = Way.values()[random.nextInt(Way.JSON.ordinal())];
+        Way way = WAYS_BY_CLASS.get(random.nextInt(WAYS_BY_CLASS.size()));
         Runnable write = switch (way) {
             case CLASS -> () -> record.update(_ -> edited);
             case FORM -> () -> record.save(shown, edited);
