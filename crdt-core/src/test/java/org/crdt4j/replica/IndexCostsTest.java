@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
-import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -90,7 +89,7 @@ final class IndexCostsTest {
         assertAtMost(600, measured / RECORDS, "a record in an index");
         long estimated = replica.state().takeKeptBytes();
         assertTrue(estimated > measured / 2 && estimated < 2 * measured, estimated + " for " + measured);
-        Reference.reachabilityFence(index);
+        assertEquals(RECORDS, index.get("ann").size()); // also keeps the index alive until here
     }
 
     record Comment(int id, String text) {

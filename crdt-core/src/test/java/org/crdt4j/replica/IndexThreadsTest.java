@@ -96,6 +96,8 @@ final class IndexThreadsTest {
 
     /* Each transaction gives all tickets the next rank, and replaces one of them. The table takes more than one hold of the lock to visit. */
     @Test
+    @SuppressWarnings(
+            "ThreadPriorityCheck") // a virtual thread that never blocks would keep its carrier from the others
     void readersAndListeners_seeWholeTransactions_andNeverAnEarlierOne() throws Exception {
         int size = 600;
         int rounds = Scale.of(8, 40);

@@ -55,6 +55,7 @@ final class WritesReadBackTest {
         STRIPPED,
         REFUSES_SEVEN;
 
+        @SuppressWarnings("EnumOrdinal") // the bits of a set of rules never leave the test
         boolean in(int rules) {
             return (rules >> ordinal() & 1) == 1;
         }

@@ -42,9 +42,13 @@ public final class Housekeeping {
         return lock.reading(() -> HeapSize.of(state));
     }
 
+    /** The bytes of heap that the data of a replica takes, and those that the indexes of its tables take in addition. */
+    public record Heap(long data, long indexes) {}
+
     /** Like {@link #heap}, and also measures the indexes of tables. */
-    public HeapSize.Sizes heapWithIndexes() {
-        return lock.reading(() -> HeapSize.withIndexes(state));
+    public Heap heapWithIndexes() {
+        HeapSize.Sizes sizes = lock.reading(() -> HeapSize.withIndexes(state));
+        return new Heap(sizes.data(), sizes.indexes());
     }
 
     /** Returns an estimate of the heap that reads of records and of indexes have kept since the last call. It also frees the originals of collected twins. */
