@@ -28,7 +28,7 @@ public final class CorrectionClasses {
                 constructor.setAccessible(true);
                 corrections.put(name, constructor.newInstance());
             } catch (ReflectiveOperationException failure) {
-                throw new AssertionError(face.getPackageName() + " lacks the listed class " + name + ".", failure);
+                throw new LinkageError(face.getPackageName() + " lacks the listed class " + name + ".", failure);
             }
         }
         return corrections;

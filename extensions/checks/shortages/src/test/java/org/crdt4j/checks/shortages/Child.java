@@ -76,6 +76,7 @@ final class Child extends Side {
         }
     }
 
+    @SuppressWarnings("EnumOrdinal") // the child runs the same classes
     private void take(String line) {
         if (line.startsWith("#")) {
             ledger.record(Event.values()[line.charAt(1) - '0'], Integer.parseInt(line.substring(2)));

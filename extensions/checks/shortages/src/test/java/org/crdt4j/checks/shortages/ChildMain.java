@@ -20,6 +20,7 @@ final class ChildMain implements Event.Sink {
     private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
     private final byte[] eventLine = ("#" + "0".repeat(1 + DIGITS) + "\n").getBytes(StandardCharsets.UTF_8);
 
+    @SuppressWarnings("CatchAndPrintStackTrace") // the test reads the error stream
     public static void main(String[] arguments) throws IOException {
         System.setOut(System.err);
         ChildMain child = new ChildMain();
@@ -54,6 +55,7 @@ final class ChildMain implements Event.Sink {
     }
 
     @Override
+    @SuppressWarnings("EnumOrdinal") // a digit needs no heap
     public synchronized void record(Event event, int write) {
         eventLine[1] = (byte) ('0' + event.ordinal());
         int rest = write;
