@@ -42,7 +42,7 @@ scale_tags() {
 modules_except() {
     local module
     {
-        search_tests . -l '@(Test|ParameterizedTest|TestFactory|Property)([^A-Za-z]|$)' | sed 's|/src/test/.*||'
+        git ls-files --cached --others --exclude-standard '*/src/test/*Test.java' '*/src/test/*Test.kt' | sed 's|/src/test/.*||'
         git grep --untracked -l add-test-source -- '*/pom.xml' | sed 's|/pom.xml$||'
     } | in_order | while read -r module; do
         is_listed "$module" "$@" || echo "$module"

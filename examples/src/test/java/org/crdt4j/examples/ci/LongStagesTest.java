@@ -141,7 +141,7 @@ final class LongStagesTest {
 
     private void addModule(String name, String tag) throws IOException {
         write("project/" + name + "/pom.xml", "<project>\n  <artifactId>" + name + "</artifactId>\n</project>\n");
-        write("project/" + name + "/src/test/java/SumTest.java", "@Test @Tag(\"" + tag + "\")\n");
+        write("project/" + name + "/src/test/java/SumTest.java", "@Tag(\"" + tag + "\")\n");
     }
 
     private void write(String name, String content) throws IOException {
