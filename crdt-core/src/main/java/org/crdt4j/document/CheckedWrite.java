@@ -18,7 +18,7 @@ import org.crdt4j.map.NestingInternals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write of JSON or by path to a document whose classes are known. It stores nothing that would make the record unreadable, or that a
+ * One write of JSON, by path or of an older form to a document whose classes are known. It stores nothing that would make the record unreadable, or that a
  * read would leave out. Not thread-safe.
  *
  * <p>Each value is checked when it is given, and one class that can read it suffices. The constructors run at the end, since they may refuse
@@ -29,8 +29,8 @@ final class CheckedWrite {
 
     /** How the application writes. */
     enum Way {
-        /** All records around each change are read, and no exception leaves a change. */
-        JSON,
+        /** All records around each change are read, and no exception leaves a change. That is how JSON and forms are written. */
+        WHOLE,
         /** All records around each change are read. */
         PATH,
         /** Only a change of a register, a counter or a flag reads the one record that has it, so a large collection costs no time. */
@@ -63,13 +63,33 @@ final class CheckedWrite {
         write.<RuntimeException>throwFailure();
     }
 
+    /**
+     * Writes the edit of a record that has changed since it was shown. Both changes may be valid alone, and not together.
+     *
+     * @return the refusal if the record or a part of it could then not be read; nothing is changed in that case
+     */
+    @SuppressWarnings("ReferenceEquality") // the write may throw another exception of that class
+    static Optional<IllegalArgumentException> ofOlderForm(
+            Document document, Policy<?> policy, Consumer<Document> edit) {
+        CheckedWrite write = new CheckedWrite(document, List.of(policy), Way.WHOLE);
+        try {
+            NestingInternals.updateThroughCopy(document, Document.type(), copy -> write.runOn(copy, edit));
+            return Optional.empty();
+        } catch (IllegalArgumentException thrown) {
+            if (thrown != write.refusal) {
+                throw thrown;
+            }
+            return Optional.of(thrown);
+        }
+    }
+
     @SuppressWarnings("ReferenceEquality") // the mutators may have caught the refusal, and thrown something else
     private void runOn(Document copy, Consumer<? super Document> mutators) {
         copy.beginCheckedWrite(this, original);
         try {
             mutators.accept(copy);
         } catch (Throwable thrown) {
-            if (way == Way.JSON
+            if (way == Way.WHOLE
                     || thrown == refusal
                     || thrown instanceof VirtualMachineError
                     || lossIn(copy).isPresent()) {
@@ -80,10 +100,12 @@ final class CheckedWrite {
         }
         lossIn(copy).ifPresent(loss -> {
             Throwable cause = Objects.requireNonNullElse(loss.getCause(), loss);
-            throw new IllegalArgumentException(
+            IllegalArgumentException unreadable = new IllegalArgumentException(
                     "the record in " + original.description() + " could not be read after this change, so nothing was"
                             + " written: " + cause,
                     cause);
+            refusal = unreadable;
+            throw unreadable;
         });
     }
 
@@ -179,6 +201,40 @@ final class CheckedWrite {
     /** Returns what the first class that has a field declares for it. */
     Optional<FieldForm> fieldAt(Place place) {
         return fieldsAt(place).stream().findFirst();
+    }
+
+    /** Returns whether a field is within an item of a list that merges by id, and one of the classes has no component for it. */
+    boolean isUndeclaredInItem(Place place) {
+        return changed.keySet().stream()
+                .map(policy -> new DeclaredPath(policy, place.names()))
+                .anyMatch(declared -> declared.isInItem && declared.field == null);
+    }
+
+    /** Refuses to replace items that the record leaves out by new ones, as an array would that a client has made from the record. */
+    void checkShown(Place place, ListForm list, List<String> removed) {
+        for (Policy<?> policy : removed.isEmpty() ? Set.<Policy<?>>of() : changed.keySet()) {
+            DeclaredPath declared = new DeclaredPath(policy, place.names());
+            if (declared.field != null && list.equals(declared.field.compound())) {
+                Enclosing owner = declared.records.get(declared.records.size() - 1);
+                Object record = owner.policy()
+                        .read(
+                                Place.documentsAt(place.document(), List.of(owner.path())),
+                                owner.path().size() + 1)
+                        .orNull();
+                Object shown = record == null || declared.component == null
+                        ? list.shownAt(List.of(place))
+                        : declared.component.contentIn(record);
+                Set<String> names = list.items().byName(shown).keySet();
+                for (String name : removed) {
+                    if (!names.contains(name) && new StoredItems(place).has(name)) {
+                        String why =
+                                "would lose the item " + name + ", which the record does not show. Write the record,"
+                                        + " or remove that item in a write that adds none";
+                        throw refuse("the field " + place, new JsonValues.Unfit(why, null));
+                    }
+                }
+            }
+        }
     }
 
     /** Returns whether a null has to be stored in a register, because a class would read its absence as a default. */

@@ -64,6 +64,13 @@ record CollectionItems(FieldForm form, @Nullable ItemForm ids) {
                 : Collections.unmodifiableList(items);
     }
 
+    /** Returns whether a set or a map has the key of an item by its own comparison, which may be that of a comparator. */
+    boolean has(Object value, Object item) {
+        return value instanceof Map<?, ?> map
+                ? map.containsKey(keyOf(item))
+                : form.kind() == Kind.SET && ((Collection<?>) value).contains(item);
+    }
+
     Object keyOf(Object item) {
         return ids != null ? ids.nameOf(item) : form.entries() != null ? ((Map.Entry<?, ?>) item).getKey() : item;
     }

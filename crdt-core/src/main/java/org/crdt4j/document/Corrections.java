@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.crdt4j.internal.Contents;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +15,18 @@ import org.jspecify.annotations.Nullable;
  * constructor has sorted a list, lower-cased its items, or raised an end to its start. So the edit of such a component is {@linkplain Rebase
  * rebased} on its stored value. The corrections themselves are not stored, since they could beat a concurrent edit, and two replicas
  * would double the items that they both rewrite. The exception is a correction without which the constructor would not give the edited
- * record.
+ * record. A register then gets it with the time of the stored value, so that each concurrent assignment wins. A stored element, item or
+ * character that the application has not changed is never written again, since that would undo a concurrent removal of it.
  */
 final class Corrections {
+
+    /**
+     * The rebased edit of a component.
+     *
+     * @param whole what has to be written
+     * @param withoutCorrections the part that the application has changed; null if no corrected value is stored beside it
+     */
+    record Edit(Rebased whole, @Nullable Rebased withoutCorrections) {}
 
     private final Policy<?> policy;
     private final List<Document> documents;
@@ -34,7 +43,7 @@ final class Corrections {
         this.depth = depth;
         this.shown = shown;
         this.edited = edited;
-        arguments = valuesOf(edited);
+        arguments = policy.valuesIn(edited);
     }
 
     /**
@@ -42,10 +51,9 @@ final class Corrections {
      *
      * @param documents those that store the record
      */
-    static List<@Nullable Rebased> of(
-            Policy<?> policy, List<Document> documents, int depth, Object shown, Object edited) {
-        List<@Nullable Rebased> edits =
-                Arrays.asList(new @Nullable Rebased[policy.components().size()]);
+    static List<@Nullable Edit> of(Policy<?> policy, List<Document> documents, int depth, Object shown, Object edited) {
+        List<@Nullable Edit> edits =
+                Arrays.asList(new @Nullable Edit[policy.components().size()]);
         Object present = Contents.areSame(shown, edited) || documents.stream().allMatch(Document::isEmpty)
                 ? null
                 : ProtectedValue.orFault(() -> policy.read(documents, depth).orNull());
@@ -60,7 +68,7 @@ final class Corrections {
         return edits;
     }
 
-    private @Nullable Rebased ofComponent(int index, Object present) {
+    private @Nullable Edit ofComponent(int index, Object present) {
         Component component = policy.components().get(index);
         if (!(component.read(documents, depth) instanceof Read.Value read) || read.is(component.get(present))) {
             return null;
@@ -74,15 +82,17 @@ final class Corrections {
             return null;
         }
         Object stored = component.content(read.orNull());
+        String subject = component + " of " + documents.get(0).description();
         Rebased least = null;
         for (Rebase.Extent extent : Rebase.Extent.values()) {
-            Rebased edit = new Rebase(extent, isCurrent).of(component.field(), stored, before, after, viewOf(index));
+            Rebased edit =
+                    new Rebase(extent, isCurrent, subject).of(component.field(), stored, before, after, viewOf(index));
             if (!isCurrent || givesEdited(index, component.valueWith(edit.result()))) {
-                return edit;
+                return new Edit(edit, extent == Rebase.Extent.VALUES ? least : null);
             }
             least = least == null ? edit : least;
         }
-        return least;
+        return new Edit(Objects.requireNonNull(least), null);
     }
 
     /* A write stores what a constructor has supplied for an absent field, and it keeps a value that this version cannot show. */
@@ -106,16 +116,10 @@ final class Corrections {
 
     private UnaryOperator<@Nullable Object> viewOf(int index) {
         Component component = policy.components().get(index);
-        List<@Nullable Object> values = valuesOf(shown);
+        List<@Nullable Object> values = policy.valuesIn(shown);
         return content -> {
             values.set(index, component.valueWith(content));
             return policy.construct(values).map(component::contentIn).orElse(null);
         };
-    }
-
-    private List<@Nullable Object> valuesOf(Object record) {
-        List<@Nullable Object> values = new ArrayList<>();
-        policy.components().forEach(component -> values.add(component.get(record)));
-        return values;
     }
 }

@@ -23,6 +23,9 @@ final class DeclaredPath {
     @Nullable
     Component component;
 
+    /** Whether the path leads into a list that merges by id. */
+    boolean isInItem;
+
     /** The first name that is no key of its map, as its number in the path, with the form of the keys. */
     int unfitLevel = -1;
 
@@ -53,6 +56,7 @@ final class DeclaredPath {
             }
             return declared(map.values());
         } else if (outer.compound() instanceof ListForm list) {
+            isInItem = true;
             return path.get(level).equals(StoredItems.ORDER.name()) ? null : list.item();
         }
         return outer.holdsRecord() ? componentOf(outer.nested(), path, level) : null;

@@ -39,9 +39,11 @@ import java.util.function.Function;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.internal.Conversion;
 import org.crdt4j.internal.GenericType;
+import org.crdt4j.internal.InlineClasses;
 import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.internal.Shrinking;
+import org.crdt4j.internal.UnsignedBits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +121,8 @@ final class JsonValues {
     static Unfit unfit(ValueForm form, @Nullable Object value) {
         String wanted = form.type().isEnum()
                 ? "the name of one of " + PlainValues.of(Shrinking.constantsOf(form.type()))
-                : "a value of the type " + ValueForm.rawClass(form.declared()).getSimpleName();
+                : "a value of the type " + (UnsignedBits.isType(form.declared()) ? "unsigned " : "")
+                        + ValueForm.rawClass(form.declared()).getSimpleName();
         return new Unfit("takes " + wanted + ", and not " + describe(value), null);
     }
 
@@ -139,7 +142,10 @@ final class JsonValues {
         Conversion conversion = form.conversion();
         ConstantNames constants = form.constants();
         if (conversion != null && !(RecordType.describes(type) && json instanceof Map)) {
-            Object stored = of(ValueForm.of(conversion.storedClass(), form.changes()), json);
+            InlineClasses inline = InlineClasses.in(form.declared());
+            Type held =
+                    inline != null && UnsignedBits.isType(inline.stored()) ? inline.stored() : conversion.storedClass();
+            Object stored = of(ValueForm.of(held, form.changes()), json);
             Object value = conversion.shown(stored, form.changes().registrations());
             return type.isInstance(value) ? value : null;
         } else if (constants != null) {
@@ -150,7 +156,7 @@ final class JsonValues {
             return type.isArray() ? arrayOf(form, list) : collectionOf(form, list);
         } else if (json instanceof Map<?, ?> map && (Map.class.isAssignableFrom(type) || RecordType.describes(type))) {
             return RecordType.describes(type) ? recordOf(form, map) : mapOf(form, map);
-        } else if (type.isInstance(json)) {
+        } else if (type.isInstance(json) && !UnsignedBits.isType(form.declared())) {
             return json;
         }
         Function<String, @Nullable Object> parser = PARSERS.get(type);

@@ -60,9 +60,22 @@ final class MirroredRegister {
 
     /** Notes that some registers have just been assigned one value. The first of them is the original. */
     static void note(List<Place> copies) {
+        notesOf(copies.subList(1, copies.size())).forEach(note -> note.assign(namesOf(copies)));
+    }
+
+    /** Like {@link #note}, for copies that have kept their times. A note of the present time would void a concurrent assignment to a copy. */
+    static void noteCorrection(List<Place> copies) {
+        HybridTimestamp latest = copies.stream()
+                .flatMap(copy -> copy.live(Kind.REGISTER).stream())
+                .map(SplitField::timeOf)
+                .reduce(Place.INITIAL_TIME, HybridTimestamp::max);
+        notesOf(copies.subList(1, copies.size())).forEach(note -> note.assignCorrection(namesOf(copies), latest));
+    }
+
+    private static List<String> namesOf(List<Place> copies) {
         List<String> names = new ArrayList<>();
         copies.forEach(copy -> names.add(copy.lastName()));
-        notesOf(copies.subList(1, copies.size())).forEach(note -> note.assign(List.copyOf(names)));
+        return List.copyOf(names);
     }
 
     /** Assigns an initial value to a register, and to its copy if it needs one under another name. */

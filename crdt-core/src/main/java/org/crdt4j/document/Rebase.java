@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param extent how much of the correction is stored too
  * @param isCurrent whether the constructor still shows what the author of the edit has seen
+ * @param subject names the component and its document in a refusal
  */
 @SuppressWarnings("ReferenceEquality") // a component is one object
-record Rebase(Extent extent, boolean isCurrent) {
+record Rebase(Extent extent, boolean isCurrent, String subject) {
 
     /** How much of a correction is stored, from the least to the most. What the constructor has hidden always stays. */
     enum Extent {
@@ -53,8 +54,16 @@ record Rebase(Extent extent, boolean isCurrent) {
         };
     }
 
+    /** Returns the exception for an edit whose stored counterpart cannot be found. */
+    IllegalStateException refusal() {
+        return new IllegalStateException("the constructor shows " + subject + " in such a way that the stored content"
+                + " behind this edit cannot be found, so nothing was written. Make the change by its path or in JSON");
+    }
+
     private Rebased ofWhole(FieldForm form, @Nullable Object stored, @Nullable Object shown, @Nullable Object edited) {
-        if (Contents.areSame(shown, edited)) {
+        if (shown == null && edited == null && !form.kind().isRegister()) {
+            return Rebased.asGiven(null, null); // a record or a collection that the constructor has hidden stays
+        } else if (Contents.areSame(shown, edited)) {
             return extent == Extent.VALUES ? new Rebased(stored, edited, edited) : new Rebased(shown, edited, stored);
         }
         /* A new record would otherwise be merged with the one that the constructor has left out. */

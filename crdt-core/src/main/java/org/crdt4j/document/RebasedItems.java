@@ -34,6 +34,8 @@ final class RebasedItems {
     private final BitSet kept = new BitSet();
     private final BitSet unchanged = new BitSet();
 
+    private final boolean movesItems;
+
     /* by the index of a stored item: the edited item that takes its place, and the new ones that follow it */
     private final Map<Integer, Integer> occupants = new HashMap<>();
     private final Map<Integer, List<Object>> followers = new HashMap<>();
@@ -45,13 +47,13 @@ final class RebasedItems {
             List<Object> stored,
             List<Object> shown,
             List<Object> edited,
-            UnaryOperator<@Nullable Object> view) {
+            ItemViews views) {
         this.rebase = rebase;
         this.items = items;
         this.stored = stored;
         this.shown = shown;
         this.edited = edited;
-        views = new ItemViews(items, stored, shown, view, rebase.isCurrent());
+        this.views = views;
         origins = items.originsOf(keysOf(edited), keysOf(shown));
         for (int index = 0; index < origins.length; index++) {
             if (origins[index] >= 0) {
@@ -59,6 +61,8 @@ final class RebasedItems {
                 unchanged.set(origins[index], Contents.areSame(shown.get(origins[index]), edited.get(index)));
             }
         }
+        int[] ofKept = IntStream.of(origins).filter(origin -> origin >= 0).toArray();
+        movesItems = IntStream.range(1, ofKept.length).anyMatch(index -> ofKept[index] < ofKept[index - 1]);
     }
 
     static Rebased of(
@@ -74,7 +78,12 @@ final class RebasedItems {
         if (storedItems == null || shownItems == null || editedItems == null) {
             return Rebased.asGiven(shown, edited);
         }
-        RebasedItems edit = new RebasedItems(rebase, items, storedItems, shownItems, editedItems, view);
+        ItemViews views = new ItemViews(items, storedItems, shownItems, view);
+        views.match(shown, editedItems, rebase.isCurrent());
+        RebasedItems edit = new RebasedItems(rebase, items, storedItems, shownItems, editedItems, views);
+        if (views.untraced().anyMatch(index -> !edit.unchanged.get(index))) {
+            throw rebase.refusal();
+        }
         edit.place();
         return edit.values();
     }
@@ -91,7 +100,9 @@ final class RebasedItems {
     private void place() {
         IntStream ofKept =
                 IntStream.range(0, origins.length).map(this::sourceOfEdited).filter(source -> source >= 0);
-        boolean storesOrder = rebase.isCurrent() ? rebase.extent() != Rebase.Extent.NOTHING : movesItems();
+        /* In a LIST, a move is a removal and an insertion, which would undo a concurrent removal. */
+        boolean mayMove = movesItems || items.form().kind() != Kind.LIST;
+        boolean storesOrder = rebase.isCurrent() ? mayMove && rebase.extent() != Rebase.Extent.NOTHING : movesItems;
         int[] places = (storesOrder && items.isOrdered() ? ofKept.sorted() : ofKept).toArray();
         int last = IntStream.range(0, stored.size())
                         .filter(index -> views.shownAs(index) != ItemViews.NONE)
@@ -104,7 +115,9 @@ final class RebasedItems {
             if (sourceOfEdited(index) >= 0) {
                 last = places[placed++];
                 occupants.put(last, index);
-            } else if (origins[index] < 0 || rebase.extent() == Rebase.Extent.VALUES) {
+            } else if (origins[index] < 0
+                    || (rebase.extent() == Rebase.Extent.VALUES
+                            && views.untraced().findAny().isEmpty())) {
                 if (!storesOrder && next < shown.size() && !kept.get(next) && views.sourceOf(next) >= 0) {
                     last = views.sourceOf(next++);
                 }
@@ -113,11 +126,6 @@ final class RebasedItems {
             }
             next = origins[index] < 0 ? next : origins[index] + 1;
         }
-    }
-
-    private boolean movesItems() {
-        int[] ofKept = IntStream.of(origins).filter(origin -> origin >= 0).toArray();
-        return IntStream.range(1, ofKept.length).anyMatch(index -> ofKept[index] < ofKept[index - 1]);
     }
 
     private Rebased values() {
@@ -152,10 +160,10 @@ final class RebasedItems {
         return new Rebased(items.valueOf(before), items.valueOf(after), items.valueOf(result));
     }
 
-    /* The content of a copy may count, as when a constructor adds up the numbers of two keys. */
+    /* The content of a copy may count, as when a constructor adds up the numbers of two keys. So may its position in a list. */
     private boolean keepsCopiesOf(int original) {
-        return kept.get(original)
-                && (rebase.extent() != Rebase.Extent.VALUES || (items.contents() != null && unchanged.get(original)));
+        boolean isInTheWay = !unchanged.get(original) || (movesItems && items.mayHaveEqualKeys());
+        return kept.get(original) && !(isInTheWay && rebase.extent() == Rebase.Extent.VALUES);
     }
 
     /* A map keeps an entry that has been changed since it was shown. */
@@ -173,8 +181,7 @@ final class RebasedItems {
         Object item = edited.get(index);
         FieldForm contents = items.contents();
         if (contents == null || (items.ids() != null && !items.keyOf(source).equals(items.keyOf(original)))) {
-            boolean stays = rebase.extent() != Rebase.Extent.VALUES && unchanged.get(origins[index]);
-            return Rebased.asGiven(source, stays ? source : item);
+            return Rebased.asGiven(source, unchanged.get(origins[index]) ? source : item);
         }
         Rebased edit = rebase.of(
                 contents, items.contentOf(source), items.contentOf(original), items.contentOf(item), content -> {

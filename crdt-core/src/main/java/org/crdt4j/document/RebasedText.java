@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.crdt4j.sequence.Text;
 import org.jspecify.annotations.Nullable;
@@ -15,28 +16,52 @@ import org.jspecify.annotations.Nullable;
 record RebasedText(Rebase rebase, String stored, UnaryOperator<@Nullable Object> view) {
 
     Rebased of(String shown, String edited) {
-        String present = rebase.isCurrent() ? shown : view.apply(stored) instanceof String text ? text : stored;
+        String present = rebase.isCurrent() ? shown : viewOf(stored);
         if (present.equals(stored)) {
             return Rebased.asGiven(shown, edited);
+        } else if (shown.equals(edited) && !(stored.isEmpty() && rebase.extent() == Rebase.Extent.VALUES)) {
+            return new Rebased(stored, stored, stored);
+        } else if (stored.isEmpty() && rebase.isCurrent()) {
+            return Rebased.asGiven(stored, edited);
         }
         String wanted = present.equals(shown) ? edited : merged(present, shown, edited);
-        int start = Math.max(0, stored.indexOf(present));
-        int end = start + present.length();
-        if (end <= stored.length() && isBoundary(stored, end) && shows(stored.substring(start, end), present)) {
-            String seen = stored.substring(start, end);
-            String result = leastOf(spliced(seen, present, wanted), wanted);
-            return new Rebased(stored, stored.substring(0, start) + result + stored.substring(end), result);
+        int start = stored.contains(present) ? stored.indexOf(present) : 0;
+        Rebased inPlace = within(start, present, wanted);
+        inPlace = inPlace != null ? inPlace : within(stored.indexOf(stored.trim()), present, wanted);
+        if (inPlace != null) {
+            return inPlace;
         }
-        /* If one more character changes nothing, the constructor may have cut off an end of unknown length. */
-        boolean mayBeCut =
-                !present.isEmpty() && shows(stored + present.substring(0, present.offsetByCodePoints(0, 1)), present);
         String merged = merged(stored, present, wanted);
-        String result = mayBeCut ? merged : leastOf(merged, wanted);
-        return new Rebased(stored, result, result);
+        if (lettersOf(present).contains(lettersOf(stored))) { // only white space is hidden, so the text may be replaced
+            return Rebased.asGiven(stored, leastOf(merged, wanted));
+        } else if (!viewOf(merged).startsWith(viewOf(wanted))) { // a removal may uncover a hidden end
+            throw rebase.refusal();
+        }
+        return Rebased.asGiven(stored, merged);
+    }
+
+    /* Edits the range at an index. Returns null unless the constructor makes the present text of that range, which has the same length. */
+    private @Nullable Rebased within(int start, String present, String wanted) {
+        int end = start + present.length();
+        if (end > stored.length() || !isBoundary(stored, end) || !shows(stored.substring(start, end), present)) {
+            return null;
+        }
+        String result = leastOf(spliced(stored.substring(start, end), present, wanted), wanted);
+        return new Rebased(stored, stored.substring(0, start) + result + stored.substring(end), result);
+    }
+
+    private static String lettersOf(String text) {
+        StringBuilder letters = new StringBuilder();
+        text.codePoints().filter(letter -> !Character.isWhitespace(letter)).forEach(letters::appendCodePoint);
+        return letters.toString().toUpperCase(Locale.ROOT);
+    }
+
+    private String viewOf(String text) {
+        return view.apply(text) instanceof String shown ? shown : text;
     }
 
     private String leastOf(String partlyStored, String wanted) {
-        return rebase.extent() != Rebase.Extent.VALUES && shows(partlyStored, wanted) ? partlyStored : wanted;
+        return shows(partlyStored, viewOf(wanted)) ? partlyStored : wanted;
     }
 
     private boolean shows(String text, String wanted) {

@@ -110,7 +110,10 @@ record SplitField(FieldForm form) {
         all.removeIf(place -> !place.has(Kind.REGISTER) && !place.names().equals(copyPath));
         all.add(0, first);
         all.forEach(place -> form.compare(place, null, value, plan));
-        plan.add(() -> MirroredRegister.note(all));
+        plan.add(
+                plan.isCorrection(first)
+                        ? () -> MirroredRegister.noteCorrection(all)
+                        : () -> MirroredRegister.note(all));
     }
 
     /* A text or a list is the sequence of its parts. Each part gets the changes of its own range. */

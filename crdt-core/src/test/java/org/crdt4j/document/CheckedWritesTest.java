@@ -22,8 +22,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.hooks.DeclaredChanges;
+import org.crdt4j.internal.GenericType;
+import org.crdt4j.internal.UnsignedBits;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.crdt4j.replica.ReplicatedRecord;
@@ -230,7 +234,7 @@ final class CheckedWritesTest {
         assertRefused("counts", "counts", Map.of("DOEN", 1));
         assertRefused("due", "due", "next week");
         assertRefused("watchers", "watchers", List.of("1-1-1-1-1"));
-        assertRefused("watchers", "watchers", ONE.toString());
+        assertRefused("watchers of the document 'task/1' is a SET", "watchers", ONE.toString());
         assertRefused("rates", "rates", Map.of("1", "high"));
         assertRefused("address", "address", "Elm");
         assertRefused("amuont", "price", Map.of("amuont", 1, "currency", "EUR"));
@@ -334,6 +338,56 @@ final class CheckedWritesTest {
         patch(server.document("task/1"), "start", 1);
 
         assertEquals(FIRST, atPeer(1));
+    }
+
+    private static Map<String, Object> step(UUID id, int minutes) {
+        return Map.of("id", id.toString(), "minutes", minutes);
+    }
+
+    private void assignInFirstStepAtPeer(String name, Object value) {
+        send(server, peer);
+        peer.document("task/1")
+                .update(it -> it.at("steps", ONE.toString(), name).assign(value));
+        send(peer, server);
+    }
+
+    @Test
+    void arrayOfItems_keepsTheComponentOfANewerVersion_unlessItHasANullForIt() {
+        assignInFirstStepAtPeer("note", "urgent");
+        ReplicatedDocument document = tasks.at(1).document();
+        Function<Document, Optional<Object>> note =
+                it -> it.at("steps", ONE.toString(), "note").value();
+
+        patch(document, "steps", List.of(step(ONE, 7), step(TWO, 1)));
+        assertEquals(Optional.of("urgent"), document.read(note));
+
+        Map<String, @Nullable Object> withoutNote = new HashMap<>(step(ONE, 7));
+        withoutNote.put("note", null);
+        patch(document, "steps", List.of(withoutNote));
+        assertEquals(Optional.empty(), document.read(note));
+    }
+
+    @Test
+    void arrayWithANewItem_isRefusedIfItLacksOneThatTheRecordLeavesOut() {
+        assignInFirstStepAtPeer("minutes", -1);
+        ReplicatedDocument document = tasks.at(1).document();
+
+        String message = assertThrows(
+                        IllegalArgumentException.class, () -> patch(document, "steps", List.of(step(TWO, 1))))
+                .getMessage();
+
+        assertTrue(message.contains("would lose the item " + ONE), message);
+        assertEquals(1, document.hiddenParts(Task.class).size());
+        patch(document, "steps", List.of());
+        assertEquals(Map.of(), document.hiddenParts(Task.class));
+    }
+
+    @Test
+    void unsignedNumberOfKotlin_takesItsValue_andNotItsBits() {
+        ValueForm form = ValueForm.of(new GenericType(int.class, List.of(UnsignedBits.class)), DeclaredChanges.NONE);
+
+        assertEquals(-1, JsonValues.of(form, 4_294_967_295L));
+        assertThrows(JsonValues.Unfit.class, () -> JsonValues.of(form, -1));
     }
 
     record Title(String title) {}

@@ -161,6 +161,58 @@ final class SavedFormsTest {
         assertEquals(2, logo.find().orElseThrow().pixels()[0]);
     }
 
+    record Slot(int id, int from, int to) {
+        Slot {
+            if (from > to) {
+                throw new IllegalArgumentException("it ends before it starts");
+            }
+        }
+    }
+
+    record Day(String note, @MergeById("id") List<Slot> slots) {}
+
+    private <R> void assertOlderFormIsRefused(ReplicatedRecord<R> record, R shown, R ofColleague, R edited) {
+        record.create(shown);
+        record.update(_ -> ofColleague);
+        Map<String, Object> stored = record.document().toMap();
+
+        String message = assertThrows(IllegalArgumentException.class, () -> record.save(shown, edited))
+                .getMessage();
+        assertFalse(record.saveIfUnchanged(shown, edited));
+        replica.update(tx -> assertFalse(record.within(tx).saveIfUnchanged(shown, edited)));
+
+        assertTrue(message.contains(record.name()) && message.contains("it ends before it starts"), message);
+        assertEquals(stored, record.document().toMap());
+        assertEquals(Optional.of(ofColleague), record.find());
+        Replica peer = Replica.builder("peer").open();
+        replica.deltasSince(peer.version()).forEach(peer::receive);
+        assertEquals(Optional.of(ofColleague), record.within(peer).find());
+    }
+
+    @Test
+    void olderForm_isRefusedIfAConstructorWouldRefuseBothChangesTogether() {
+        assertOlderFormIsRefused(
+                replica.record("slot", Slot.class), new Slot(1, 1, 9), new Slot(1, 6, 9), new Slot(1, 1, 3));
+        assertOlderFormIsRefused(
+                replica.record("day", Day.class),
+                new Day("", List.of(new Slot(1, 1, 9))),
+                new Day("", List.of(new Slot(1, 6, 9))),
+                new Day("short", List.of(new Slot(1, 1, 3))));
+    }
+
+    record AnySlot(int id, int from, int to) {}
+
+    @Test
+    void save_changesAndRepairsARecordThatIsUnreadableAlready() {
+        replica.document("slot").write(new AnySlot(1, 6, 3));
+        ReplicatedRecord<Slot> slot = replica.record("slot", Slot.class);
+
+        assertTrue(slot.save(new Slot(1, 1, 3), new Slot(1, 1, 4)));
+        assertTrue(slot.save(new Slot(1, 1, 4), new Slot(1, 1, 7)));
+
+        assertEquals(Optional.of(new Slot(1, 6, 7)), slot.find());
+    }
+
     record Team(String name, Set<String> members) {
         Team {
             members = new HashSet<>(members);

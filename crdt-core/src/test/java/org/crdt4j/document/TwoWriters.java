@@ -3,8 +3,12 @@ package org.crdt4j.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.ReplicatedDocument;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.types.Restoring;
@@ -12,10 +16,26 @@ import org.crdt4j.replica.types.Restoring;
 /** One document at two replicas, which see each other's changes only when they are told to. */
 abstract class TwoWriters {
 
-    final Replica dublin = Replica.builder("dublin").parts().id(ReplicaId.of(1)).open();
-    final Replica madrid = Replica.builder("madrid").parts().id(ReplicaId.of(2)).open();
-    final ReplicatedDocument ann = dublin.document("shared");
-    final ReplicatedDocument bob = madrid.document("shared");
+    final Replica dublin;
+    final Replica madrid;
+    final ReplicatedDocument ann;
+    final ReplicatedDocument bob;
+
+    TwoWriters() {
+        this(Replica::builder);
+    }
+
+    /** Gives both replicas one clock that advances with each reading, so that the later of two writes has the later time. */
+    TwoWriters(AtomicLong millis) {
+        this(name -> Replica.builder(name).time(() -> Instant.ofEpochMilli(millis.incrementAndGet())));
+    }
+
+    private TwoWriters(Function<String, ReplicaBuilder> builders) {
+        dublin = builders.apply("dublin").parts().id(ReplicaId.of(1)).open();
+        madrid = builders.apply("madrid").parts().id(ReplicaId.of(2)).open();
+        ann = dublin.document("shared");
+        bob = madrid.document("shared");
+    }
 
     final void exchange() {
         dublin.deltasSince(madrid.version()).forEach(madrid::receive);
