@@ -14,7 +14,7 @@ import org.crdt4j.internal.RecordType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether a constructor leaves out items, the end of a text or a part of a count. A write keeps what its author has not seen, so the
+ * Tells whether a constructor leaves out items, a nested record, the end of a text or a part of a count. A write keeps what its author has not seen, so the
  * next read may then rightly show more than was written.
  */
 final class HiddenContent {
@@ -28,7 +28,7 @@ final class HiddenContent {
      */
     static boolean isIn(@Nullable Object stored, @Nullable Object shown) {
         return switch (shown) {
-            case null -> false;
+            case null -> stored instanceof Map;
             case Optional<?> optional -> isIn(stored, optional.orElse(null));
             case Map<?, ?> map -> stored instanceof Map<?, ?> all && isInParts(all.values(), map.values());
             case Collection<?> items -> stored instanceof Collection<?> all && isInParts(all, items);

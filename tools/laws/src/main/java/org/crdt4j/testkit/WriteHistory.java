@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +22,7 @@ import org.crdt4j.document.Document;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.PlainValues;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.internal.RecordPart;
 import org.crdt4j.internal.RecordType;
 import org.crdt4j.replica.AnyRecords;
 import org.crdt4j.replica.Replica;
@@ -30,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one record at two replicas in all ways, and checks the law {@code WritesReadBack} after each write. Merges, JSON and paths store
- * values that no constructor has seen, so the later writes meet a record that its constructor has corrected.
+ * values that no constructor has seen, so the later writes meet a record that its constructor has corrected. What they store of
+ * such corrections must not undo a concurrent edit.
  *
  * @param <R> the record or data class
  */
@@ -82,10 +85,88 @@ final class WriteHistory<R> {
                 transcript.add("at replica " + (isFirst ? 1 : 2) + ":");
                 step(recordAt(isFirst ? first : second));
                 if (random.nextInt(3) == 0) {
-                    transcript.add("the replicas exchange their changes");
-                    RecordCase.exchange(first, second);
+                    exchange(first, second);
+                    editConcurrently(first, second);
                 }
             }
+        }
+    }
+
+    private void exchange(Replica first, Replica second) {
+        transcript.add("the replicas exchange their changes");
+        RecordCase.exchange(first, second);
+    }
+
+    /* The second replica changes the components that a later edit leaves as they are. That is concurrent, or saves an older form. */
+    private void editConcurrently(Replica first, Replica second) {
+        R shown = shownBy(recordAt(first));
+        List<RecordEdit> edits =
+                new ArrayList<>(shown == null ? List.of() : RecordLaws.changesOf(shape, shown, random));
+        if (shown == null || edits.isEmpty()) {
+            return;
+        }
+        Collections.shuffle(edits, random);
+        RecordEdit own = edits.get(0);
+        R edited = type.cast(own.applyTo(shown));
+        List<RecordPart> others = RecordType.of(type).parts().stream()
+                .filter(part -> isSameIn(part, shown, edited))
+                .toList();
+        ReplicatedRecord<R> record = recordAt(second);
+        Map<String, Object> before = record.document().toMap();
+        for (RecordPart part : others) {
+            edits.stream()
+                    .filter(edit -> edit.field().indexOf(part.name()) == 0)
+                    .findFirst()
+                    .ifPresent(edit -> applyAt(record, 2, edit));
+        }
+        R changed = shownBy(record);
+        Map<String, Object> theirs = record.document().toMap();
+        if (changed != null && random.nextInt(3) == 0) {
+            transcript.add("at replica 2, in the form from before these changes:");
+            if (isStored(record, Way.FORM, own.text().substring(1), () -> record.save(shown, edited))) {
+                Optional<R> _ = read(record);
+            }
+        } else {
+            applyAt(recordAt(first), 1, own);
+        }
+        exchange(first, second);
+        Map<String, Object> merged = record.document().toMap();
+        for (RecordPart part : others) {
+            String name = part.name();
+            if (changed != null
+                    && !isSameIn(part, shown, changed)
+                    && !StoredEdits.survive(before.get(name), theirs.get(name), merged.get(name))) {
+                throw new LawViolation(
+                        LAW,
+                        "a write keeps a concurrent edit of " + name + ", which it has not changed",
+                        theirs,
+                        merged);
+            }
+        }
+    }
+
+    private static boolean isSameIn(RecordPart part, Object one, Object other) {
+        return Objects.equals(Shape.contentOf(part.valueIn(one)), Shape.contentOf(part.valueIn(other)));
+    }
+
+    private void applyAt(ReplicatedRecord<R> record, int replica, RecordEdit edit) {
+        transcript.add("at replica " + replica + ":");
+        try {
+            isStored(
+                    record,
+                    Way.CLASS,
+                    edit.text().substring(1),
+                    () -> record.update(it -> type.cast(edit.applyTo(it))));
+        } catch (RecordEdit.Unfit _) {
+            transcript.add("the record does not allow that any more");
+        }
+    }
+
+    private @Nullable R shownBy(ReplicatedRecord<R> record) {
+        try {
+            return record.find().orElse(null);
+        } catch (IllegalStateException _) {
+            return null; // another law reports a merge that the constructor refuses
         }
     }
 
@@ -103,12 +184,7 @@ final class WriteHistory<R> {
     }
 
     private void step(ReplicatedRecord<R> record) {
-        R shown;
-        try {
-            shown = record.find().orElse(null);
-        } catch (IllegalStateException _) {
-            return; // another law reports a merge that the constructor refuses
-        }
+        R shown = shownBy(record);
         if (shown == null) {
             return;
         }

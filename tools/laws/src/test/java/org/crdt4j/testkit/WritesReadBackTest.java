@@ -53,7 +53,8 @@ final class WritesReadBackTest {
         CLOSED_CLEARS,
         NUMBERED,
         STRIPPED,
-        REFUSES_SEVEN;
+        REFUSES_SEVEN,
+        REFUSES_CLOSED_AND_URGENT;
 
         @SuppressWarnings("EnumOrdinal") // the bits of a set of rules never leave the test
         boolean in(int rules) {
@@ -113,6 +114,9 @@ final class WritesReadBackTest {
         Registers {
             if (Rule.REFUSES_SEVEN.in(rules) && count == 7) {
                 throw new IllegalArgumentException("seven is not allowed");
+            }
+            if (Rule.REFUSES_CLOSED_AND_URGENT.in(rules) && closed && urgent) {
+                throw new IllegalArgumentException("a closed one is not urgent");
             }
             int least = Rule.SWAPPED_ENDS.in(rules) ? Math.min(low, high) : low;
             high = Rule.ORDERED_ENDS.in(rules) || Rule.SWAPPED_ENDS.in(rules) ? Math.max(low, high) : high;
