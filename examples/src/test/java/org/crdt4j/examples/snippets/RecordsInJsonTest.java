@@ -6,22 +6,29 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.crdt4j.document.Kind;
 import org.crdt4j.document.MergeAs;
 import org.crdt4j.document.MergeById;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedTable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The forms and the JSON of the page on records. */
@@ -35,18 +42,32 @@ final class RecordsInJsonTest {
     @MergeAs(Kind.DOCUMENT)
     record Site(String street, String city) {}
 
-    record Step(int id, String title) {}
+    record Step(int id, String title) {
+        Step {
+            if (title.isBlank()) {
+                throw new IllegalArgumentException("a step has a title");
+            }
+        }
+    }
+
+    record NewerStep(int id, String title, @Nullable String note) {}
+
+    record NewerTask(UUID id, @MergeById("id") List<NewerStep> steps) {}
 
     record Task(
             UUID id,
             State state,
-            Optional<LocalDate> due,
+            @Nullable LocalDate due,
             BigDecimal budget,
             Site site,
             @MergeById("id") List<Step> steps) {
 
+        Task {
+            steps = steps.stream().limit(3).toList();
+        }
+
         Task dueOn(LocalDate day) {
-            return new Task(id, state, Optional.of(day), budget, site, steps);
+            return new Task(id, state, day, budget, site, steps);
         }
     }
 
@@ -56,35 +77,72 @@ final class RecordsInJsonTest {
     private final Replica replica = Replica.builder("eu").open();
     private final ReplicatedTable<UUID, Task> tasks = replica.table("task", UUID.class, Task.class);
     private final Task first =
-            new Task(new UUID(0, 1), State.OPEN, Optional.empty(), BigDecimal.TEN, new Site("Elm", "Cork"), List.of());
+            new Task(new UUID(0, 1), State.OPEN, null, BigDecimal.TEN, new Site("Elm", "Cork"), List.of());
 
     // snippet: records-patch
-    final ObjectMapper json = new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    final ObjectMapper json =
+            new ObjectMapper().findAndRegisterModules().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     boolean patch(UUID id, String body) throws JsonProcessingException {
-        Map<String, Object> patch = json.readValue(body, new TypeReference<>() {});
+        Map<?, ?> patch = json.readValue(body, Map.class);
         return replica.updateAndGet(tx -> {
-            var document = tasks.within(tx).at(id).document();
-            if (!document.exists()) {
+            var task = tasks.within(tx).at(id);
+            Map<?, ?> shown = json.convertValue(task.find().orElse(null), Map.class);
+            if (shown == null) {
                 return false; // answer 404
             }
-            Map<String, Object> before = document.toMap();
-            document.write(before, merged(before, patch)); // answer 400 if this throws
-            return true;
+            Task edited = json.convertValue(merged(shown, patch), Task.class); // answer 400 if this throws
+            return task.save(json.convertValue(shown, Task.class), edited);
         });
     }
 
-    static Map<String, Object> merged(Map<?, ?> target, Map<?, ?> patch) {
-        Map<String, Object> result = new HashMap<>();
-        target.forEach((key, value) -> result.put((String) key, value));
-        patch.forEach((key, value) -> result.put(
-                (String) key,
-                value instanceof Map<?, ?> inner && target.get(key) instanceof Map<?, ?> old
-                        ? merged(old, inner)
-                        : value));
+    static Map<?, ?> merged(Map<?, ?> target, Map<?, ?> patch) {
+        Map<Object, Object> result = new HashMap<>(target);
+        patch.forEach((key, value) -> {
+            if (value instanceof Map<?, ?> inner) {
+                result.put(key, merged(target.get(key) instanceof Map<?, ?> old ? old : Map.of(), inner));
+            } else {
+                result.compute(key, (_, _) -> value); // a null removes the key
+            }
+        });
         return result;
     }
     // end
+
+    /* This stands for the module for java.time, which an application has on its class path. */
+    RecordsInJsonTest() {
+        json.registerModule(new SimpleModule()
+                .addSerializer(LocalDate.class, ToStringSerializer.instance)
+                .addDeserializer(LocalDate.class, new JsonDeserializer<>() {
+                    @Override
+                    public LocalDate deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+                        return LocalDate.parse(parser.getText());
+                    }
+                }));
+    }
+
+    @Test
+    void mergePatch_keepsWhatTheClientHasNotSeen() throws JsonProcessingException {
+        NewerStep refused = new NewerStep(1, "", "refused");
+        NewerStep cutOff = new NewerStep(5, "Rest", "cut off");
+        var document = tasks.at(first.id()).document();
+        tasks.at(first.id()).create(first);
+        document.write(new NewerTask(
+                first.id(),
+                List.of(
+                        refused,
+                        new NewerStep(2, "Call", "kept"),
+                        new NewerStep(3, "Go", ""),
+                        new NewerStep(4, "Pay", ""),
+                        cutOff)));
+
+        assertTrue(patch(first.id(), """
+                {"steps": [{"id": 2, "title": "Write"}, {"id": 6, "title": "Wait"}]}"""));
+
+        assertEquals(
+                Set.of(refused, new NewerStep(2, "Write", "kept"), new NewerStep(6, "Wait", null), cutOff),
+                Set.copyOf(document.read(NewerTask.class).steps()));
+    }
 
     @Test
     void mergePatch_changesARecord_orIsRefusedWhole() throws JsonProcessingException {
@@ -100,7 +158,7 @@ final class RecordsInJsonTest {
                 Optional.of(new Task(
                         first.id(),
                         State.OPEN,
-                        Optional.of(MONDAY),
+                        MONDAY,
                         new BigDecimal("19.90"),
                         new Site("Elm", "Vigo"),
                         List.of(new Step(1, "Call")))),
@@ -121,6 +179,6 @@ final class RecordsInJsonTest {
         }
         // end
 
-        assertEquals(Optional.of(MONDAY), shown.due());
+        assertEquals(MONDAY, shown.due());
     }
 }
