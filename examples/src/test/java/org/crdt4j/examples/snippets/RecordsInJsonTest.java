@@ -181,4 +181,27 @@ final class RecordsInJsonTest {
 
         assertEquals(MONDAY, shown.due());
     }
+
+    @Test
+    void undo_takesBackOnlyWhatTheSaveHasChanged() {
+        var task = tasks.at(first.id());
+        task.create(first);
+        Task shown = task.find().orElseThrow();
+        Task edited = new Task(first.id(), State.DONE, MONDAY, first.budget(), first.site(), first.steps());
+        task.update(it -> it.dueOn(MONDAY)); // a colleague makes one of the form's two changes first
+
+        // snippet: records-undo
+        record Undo(Task before, Task after) {}
+
+        Undo undo = replica.updateAndGet(tx -> {
+            Task before = task.within(tx).find().orElseThrow();
+            task.within(tx).save(shown, edited);
+            return new Undo(before, task.within(tx).find().orElseThrow());
+        });
+        boolean isUndone = task.saveIfUnchanged(undo.after(), undo.before()); // later, and only once
+        // end
+
+        assertTrue(isUndone);
+        assertEquals(Optional.of(first.dueOn(MONDAY)), task.find());
+    }
 }
