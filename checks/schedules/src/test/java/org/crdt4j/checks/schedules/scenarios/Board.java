@@ -11,6 +11,7 @@ import java.util.NoSuchElementException;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.crdt4j.document.Document;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.ReplicatedTable;
@@ -152,8 +153,9 @@ final class Board {
         }
     }
 
+    /* The handle of a document in a table would change a copy, which no index sees. */
     private void updateInTwoHalves() {
-        replica.document("card/1").update(document -> {
+        replica.object("card/1", Document.type()).update(document -> {
             document.updateOrCreate(Card.class, card -> new Card(1, card.round() + 1, card.column()));
             byColumn.snapshot();
             document.updateOrCreate(Card.class, card -> Card.of(1, card.round()));
