@@ -6,6 +6,9 @@ import java.lang.management.ManagementFactory;
 
 /** Limits how much a decoder may allocate, because a fuzzer does not report excessive allocation by itself. */
 final class Allocation {
+    /** The system property that is true while the fuzzer's own instrumentation allocates on the measured thread. */
+    static final String IS_DISTORTED = "crdt4j.allocationIsDistorted";
+
     private static final ThreadMXBean BEAN = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /** What is allocated for any input: buffers, and the message of an exception. */
@@ -26,7 +29,7 @@ final class Allocation {
      */
     static void bounded(byte[] input, long each, Runnable reading) {
         long most = FIXED + each * input.length;
-        if (taken(reading) > most) {
+        if (taken(reading) > most && !Boolean.getBoolean(IS_DISTORTED)) {
             long again = taken(reading);
             if (again > most) {
                 throw new IllegalStateException(again + " bytes allocated for " + input.length);

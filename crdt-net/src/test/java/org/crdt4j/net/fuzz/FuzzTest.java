@@ -111,19 +111,28 @@ final class FuzzTest {
         for (int i = 0; i < seeds.size(); i++) {
             Files.write(inputs.resolve("seed-" + i), seeds.get(i));
         }
+        /* Tracing comparisons finds more code, but allocates. So the second search, which begins with all inputs of the first, bounds the allocation. */
+        fuzz(target, inputs, true);
+        fuzz(target, inputs, false);
+    }
+
+    private static void fuzz(Target target, Path inputs, boolean tracesComparisons)
+            throws IOException, InterruptedException {
         Path findings = Files.createDirectories(PLACE.resolve("findings"));
         Process fuzzer = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Dkryo.unsafe=false",
+                        "-D" + Allocation.IS_DISTORTED + "=" + tracesComparisons,
                         "-Xmx1g",
                         "-cp",
                         System.getProperty("java.class.path"),
                         "com.code_intelligence.jazzer.Jazzer",
                         "--target_class=" + target.code().getName(),
                         "--instrumentation_includes=org.crdt4j.**:com.esotericsoftware.kryo.**",
+                        tracesComparisons ? "--trace=" : "--trace=cov",
                         "--reproducer_path=" + findings,
                         "-artifact_prefix=" + findings + "/",
-                        "-max_total_time=" + Integer.getInteger("crdt4j.fuzzSeconds"),
+                        "-max_total_time=" + Math.ceilDiv(Integer.getInteger("crdt4j.fuzzSeconds"), 2),
                         "-max_len=4096",
                         "-print_final_stats=1",
                         inputs.toString()))
