@@ -6,9 +6,11 @@ import org.crdt4j.kotlin.read
 import org.crdt4j.kotlin.updateOrCreate
 import org.crdt4j.replica.Replica
 import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 
 /** Opens the export that `CasesProgram.kt` wrote with the jars of 0.5.0; never change it. */
+@Tag("thresholds")
 class StoredCasesTest {
     @Test
     fun casesOfASealedTypeAreReadAndFoundAsElements() {
