@@ -493,4 +493,24 @@ final class CheckedWritesTest {
         patch(server.document(last.name()), "due", "2026-04-01");
         assertEquals(Optional.of(new DateDue(LocalDate.of(2026, 4, 1))), last.find());
     }
+
+    record Shelves(int id, @MergeByKey Map<String, Set<String>> books) {}
+
+    @Test
+    void json_keepsTheKeyOfAValueThatItEmpties_afterAConcurrentRemoval() {
+        try (Replica here = Replica.builder("here").open();
+                Replica there = Replica.builder("there").open()) {
+            var mine = here.table("shelves", Integer.class, Shelves.class).at(1);
+            var theirs = there.table("shelves", Integer.class, Shelves.class).at(1);
+            mine.create(new Shelves(1, Map.of("top", Set.of("Emma"))));
+            here.deltasSince(there.version()).forEach(there::receive);
+            theirs.update(_ -> new Shelves(1, Map.of()));
+            mine.update(_ -> new Shelves(1, Map.of("top", Set.of("Emma", "Ulysses"))));
+            there.deltasSince(here.version()).forEach(here::receive);
+
+            mine.document().write(Map.of("id", 1, "books", Map.of("top", List.of())));
+
+            assertEquals(Optional.of(new Shelves(1, Map.of("top", Set.of()))), mine.find());
+        }
+    }
 }
