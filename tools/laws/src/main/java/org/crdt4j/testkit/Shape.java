@@ -191,14 +191,16 @@ interface Shape {
 
         @Override
         public List<RecordEdit> editsOf(@Nullable Object value, Random random, int depth) {
+            if (value == null) { // JSON has left a nested record out
+                return new Single(any -> random(any, depth)).editsOf(null, random, depth);
+            }
             List<RecordEdit> edits = new ArrayList<>();
             List<RecordPart> parts = RecordType.of(type).parts();
             List<Shape> components = shapes.get();
             for (int index = 0; index < parts.size(); index++) {
                 RecordPart part = parts.get(index);
                 if (!part.name().equals(id)) {
-                    for (RecordEdit edit :
-                            components.get(index).editsOf(part.valueIn(Objects.requireNonNull(value)), random, depth)) {
+                    for (RecordEdit edit : components.get(index).editsOf(part.valueIn(value), random, depth)) {
                         edits.add(
                                 edit.within(part.name(), part.name(), (record, change) -> with(record, part, change)));
                     }
