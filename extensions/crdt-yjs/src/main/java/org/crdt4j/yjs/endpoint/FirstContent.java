@@ -210,12 +210,12 @@ final class FirstContent {
             return isWritten;
         }
 
-        /** Notices content that another process has stored, or else begins an attempt if one is due. */
+        /** Notices content that another process has stored, or else begins an attempt if one is due and its answer can be stored. */
         void resume() {
             if (!isDone() && !noticeContent() && isRunning.compareAndSet(false, true)) {
                 boolean hasBegun = false;
                 try {
-                    if (!isDone() && rooms.nanoTime.getAsLong() - retryAt >= 0) {
+                    if (!isDone() && !seat.isOver() && rooms.nanoTime.getAsLong() - retryAt >= 0) {
                         threads.execute(this::attemptOrLeaveToTimer);
                         hasBegun = true;
                     }
